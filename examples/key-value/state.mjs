@@ -5,7 +5,7 @@
  * @typedef {Record<number, { host: string, port: number }>} Members The HTTP address of each sid.
  * @typedef {{ type: 'put', key: string, value: string }} Put
  * @typedef {{ type: 'members', members: Members }} SetMembers
- * @typedef {(Put | SetMembers | { type: 'nothing' }) & { id?: string }} Command
+ * @typedef {(Put | SetMembers | { type: 'nothing', timeMs?: number }) & { id?: string }} Command
  */
 
 const PIECE_LENGTH = 64 * 1024;

@@ -56,7 +56,7 @@ export class Store {
           return command.type === 'members' ? configOf(command.members) : undefined;
         },
         inSnapshot: ({ pieces }) => State.configIn(pieces),
-        proposeNoOp: () => replica.propose(encode({ type: 'nothing' })),
+        proposeNoOp: () => replica.propose(encode({ type: 'nothing', timeMs: Date.now() })),
       },
     });
     this.#replica = replica;

@@ -117,7 +117,9 @@ async function lost(ensemble: Ensemble): Promise<void> {
   const backups = readdirSync(join(ours.home, 'data')).filter((name) => name.startsWith('lost-writes-'));
   assert.equal(backups.length, 1);
   const dataDir = join(ours.home, 'restored');
-  await formatStore(dataDir, 'restored', join(ours.home, 'data', ...backups));
+  const file = join(ours.home, 'lost.backup');
+  execFileSync(process.execPath, [ensemble.program, 'backup', join(ours.home, 'data', ...backups), file], { stdio: 'pipe' });
+  await formatStore(dataDir, 'restored', file);
   await using restored = await startServer({ dataDir, client: { port: 0 } });
   assert.equal(await countOrders(restored.clientAddress as string), ORDERS);
 }

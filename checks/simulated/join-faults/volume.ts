@@ -12,6 +12,11 @@ const EMPTY: StoredImage = { acceptedEpoch: 0, currentEpoch: 0, snapshot: undefi
 /** A clock on which a `MemoryStorage` completes each call before it returns. */
 const AT_ONCE: Clock = Object.assign(new VirtualClock(), { defer: (task: () => void) => task() });
 
+function lastZxidIn({ snapshot, runs }: StoredImage): number {
+  const last = runs.at(-1);
+  return last === undefined ? (snapshot?.zxid ?? 0) : last.zxid + last.payloads.length - 1;
+}
+
 export class Volume {
   /** The text of the identity's file. */
   #identity: string | undefined;
@@ -62,6 +67,7 @@ export class Volume {
       }, done);
     return {
       saveIdentity: (identity, done) => slowly(() => Object.assign(this, { identity }), done),
+      lastCommit: (done) => done(lastZxidIn(this.image)),
       deleteStore: (done) => replace(() => EMPTY, done),
       setStoreAside: (_, done) => replace(() => EMPTY, done),
       detachStore: (done) => replace(() => detachedImage(this.image, process.wallNow()), done),

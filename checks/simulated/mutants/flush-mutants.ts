@@ -283,15 +283,18 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
     'await sync(dataDir,',
   ]),
   bugsIn(
-    'embedded/src/join/instance-files',
+    'system/src/store/disk-calls',
     [
       'identity',
       'the terms are not flushed',
       files('saves its identity'),
-      "await this.#calls.promise('fsync'",
-      "if (!path.endsWith(TERMS_FILE)) await this.#calls.promise('fsync'",
+      "await this.promise('fsync', [descriptor]);",
+      "if (!path.includes('.terms')) await this.promise('fsync', [descriptor]);",
     ],
     ['identity-short', 'a short write is taken for a whole one', files('keeps a backup'), 'at < piece.length;', 'at === 0;'],
+  ),
+  bugsIn(
+    'embedded/src/join/instance-files',
     ['identity-names', 'a change of names is not flushed', files('sets its store aside'), 'await sync(anchor);', ''],
     [
       'identity-parents',

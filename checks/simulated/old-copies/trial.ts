@@ -1,5 +1,5 @@
 /** One short run of Zab alone, in which any servers return on older copies of their stores. */
-import { type KnownCommit, type LostTxns, Replica, type Sid, type Storage } from '@quorate/zab/internal';
+import { type KnownCommit, Replica, type Sid, type Storage } from '@quorate/zab/internal';
 import { SimWorld } from '../../../packages/testkit/src/sim-world.ts';
 import { drawKnobs, type Knobs } from '../../../packages/testkit/src/world/knobs.ts';
 import { between, chance, millis, pick, RandomStreams } from '../../../packages/testkit/src/world/random-streams.ts';
@@ -187,7 +187,7 @@ class Trial extends SimWorld {
         restore: (pieces) => (applied = lineage.read(pieces.flatMap((piece) => [...piece]))),
         onStatus() {},
       },
-      saveLostTxns: (lost, done) => this.#save(context, applied, lost, done),
+      saveLostTxns: (_, done) => this.#save(context, done),
     });
     return {
       replica,
@@ -207,13 +207,9 @@ class Trial extends SimWorld {
   }
 
   /** Saves a backup, which takes time and may fail. A crash meanwhile leaves none. */
-  #save({ sid, process }: ServerContext, state: Txn, { runs }: LostTxns, done: (isSaved: boolean) => void): void {
+  #save({ sid, process }: ServerContext, done: (isSaved: boolean) => void): void {
     if (!this.#hasGoneBack) this.#fail('NoFalseLoss', `server ${sid} saves a backup, although no store has gone back`);
-    let backup = state;
-    for (const txn of runs.flatMap(({ payloads }) => payloads.map((payload) => this.#lineage.read(payload)))) {
-      if (txn.parent !== backup) this.#fail('WholeBackup', `the backup of server ${sid} has a hole`);
-      backup = txn;
-    }
+    const backup = this.#checker.lastOf(sid);
     process.setTimer(millis(this.#random, 0, 2 * this.knobs.tickTimeMs), () => {
       if (chance(this.#random, this.#failurePermille)) return done(false);
       const { backups } = this.#checker;

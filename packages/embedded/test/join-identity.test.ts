@@ -42,6 +42,22 @@ describe('a new sid', () => {
     expect([one.identity.admission, one.started?.autocreate]).toEqual([{ sid: 1, version: zxid(1, 3) }, false]);
   });
 
+  test.each<[string, number | undefined, Term[], Term[], string]>([
+    ['is still in its epoch', zxid(1, 2), [FIRST_TERM], [FIRST_TERM], 'deleteStore'],
+    ['has gone on from its last commit', zxid(1, 5), [FIRST_TERM], SECOND_EPOCH, 'deleteStore'],
+    ['has gone on from an earlier txn', zxid(1, 6), [FIRST_TERM], SECOND_EPOCH, 'setStoreAside'],
+    ['lacks the base of its last epoch', zxid(1, 2), SECOND_EPOCH, COPIED, 'setStoreAside'],
+    ['has used its epoch again', zxid(1, 2), [FIRST_TERM], [{ ...FIRST_TERM, nonce: 1 }], 'setStoreAside'],
+    ['has forgotten its epoch', zxid(1, 2), [FIRST_TERM], [term(40, zxid(39, 1))], 'setStoreAside'],
+    ['cannot be compared with an unreadable store', undefined, [FIRST_TERM], [FIRST_TERM], 'setStoreAside'],
+    ['needs no comparison with an empty store', 0, [FIRST_TERM], [term(40, zxid(39, 1))], 'deleteStore'],
+  ])('costs a removed instance its store only if nothing is lost: the ensemble %s', (_, lastCommit, own, terms, first) => {
+    const one = new ScriptedInstance({ identity: { ...NEWCOMER, isFounded: true, terms: own } });
+    one.lastCommit = lastCommit;
+    const config = formatConfig(configOf([2, 3, 4], [1], zxid((terms.at(-1) as Term).epoch, 3)));
+    expect(one.put(peer(2, { config, terms })).start().work[0]).toBe(first);
+  });
+
   test.each<Partial<Greeting>>([{ config: `broken ${id(1)}` }, { ...NEWCOMER, config: WITH_ONE }, { config: WITHOUT_ONE }])(
     'does not come from a broken configuration, one without an ensemble, or one without this instance: %#',
     (changes) => {

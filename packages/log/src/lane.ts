@@ -22,7 +22,7 @@ interface Append {
   readonly done: Completion;
 }
 
-export type Order = Append | { readonly run: undefined; readonly steps: () => Steps<void>; readonly done: Completion };
+export type Order = Append | { readonly run: undefined; readonly steps: () => Steps<void> | Iterable<never>; readonly done: Completion };
 
 interface Waiting {
   /** The number of orders that must have completed. */

@@ -1,13 +1,13 @@
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { defineMachine, type MachineMember } from '@quorate/machine';
 import { describe, expect, test, vi } from 'vitest';
 import { Authority } from '../../../checks/harness/certificates.ts';
 import { freePorts } from '../../../checks/harness/free-ports.ts';
-import { type StartMachineOptions, startMachine, startServer } from '../src/index.js';
+import { readMachine, type StartMachineOptions, startMachine, startServer } from '../src/index.js';
 import { AddressBook } from '../src/machines/address-book.js';
 import { checkedPeers } from '../src/machines/start-machine-options.js';
 
@@ -45,6 +45,52 @@ async function site(shared: Partial<StartMachineOptions> = {}) {
   const dispose = () => close().then(() => rmSync(folder, { recursive: true }));
   return { start, found, close, address, peersOf, dataDir, lines, ports, [Symbol.asyncDispose]: dispose };
 }
+
+test.each(['restarts', 'runs on', 'ends with a no-op'])(
+  'a replica that %s keeps the commands that its leader has lost, and they can be restored',
+  async (fate) => {
+    await using place = await site();
+    const { dataDir, start, found } = place;
+    const keptAt = (sid: number) => readdirSync(dataDir(sid)).filter((name) => name.startsWith('lost-writes-'));
+    const copy = (from: string, to: string) => cpSync(from, to, { recursive: true, filter: (path) => !basename(path).startsWith('lock') });
+    let [one, two, three] = await found();
+    await three.submit('add');
+    for (const member of [one, two]) await member.read(() => 0);
+    for (const sid of [1, 2]) copy(dataDir(sid), dataDir(10 + sid));
+    await Promise.all([three.submit('add'), three.submit('add')]);
+    if (fate === 'ends with a no-op') {
+      // The copies too will begin the second epoch with one.
+      const leader = [one, two, three].find(({ status }) => status.leader === status.sid);
+      leader?.handOver();
+      await vi.waitFor(() => expect([undefined, leader?.status.sid]).not.toContain(three.status.leader), WAIT);
+      await three.read(() => 0);
+    }
+    for (const member of [one, two]) member.stop();
+    if (fate !== 'runs on') await three.close();
+    await Promise.all([one.close(), two.close()]);
+    for (const sid of [1, 2]) {
+      rmSync(dataDir(sid), { recursive: true });
+      renameSync(dataDir(10 + sid), dataDir(sid));
+    }
+    // At these addresses the copies do not meet the third replica.
+    const peers = { 1: place.address(4), 2: place.address(5), 3: `127.0.0.1:${await freePorts(1)}` };
+    [one, two] = await Promise.all([start(1, { peers }), start(2, { peers })]);
+    await Promise.all([one.ready(), two.ready()]);
+    await Promise.all([one.close(), two.close()]);
+    [one, two] = await Promise.all([start(1), start(2)]);
+    await Promise.all([one.ready(), two.ready()]);
+    if (fate !== 'runs on') three = await start(3);
+    expect([await three.submit('add'), [1, 2, 3].map((sid) => keptAt(sid).length)]).toEqual([2, [0, 0, 1]]);
+
+    const folder = join(dataDir(3), keptAt(3)[0] as string);
+    expect(place.lines.filter((line) => line.includes(`has saved them in ${folder}`))).toHaveLength(1);
+    expect((await readMachine(counter, folder)).state).toEqual({ count: 3 });
+    await place.close();
+    for (const sid of [1, 2, 3]) copy(folder, dataDir(20 + sid));
+    const restored = await Promise.all([1, 2, 3].map((sid) => start(sid, { dataDir: dataDir(20 + sid) })));
+    expect(await restored[0]?.submit('add')).toBe(4);
+  },
+);
 
 test('a replica takes its first snapshot after 16 MiB of commands', async () => {
   await using place = await site();

@@ -21,8 +21,6 @@ export type ChannelId = number;
 /** @internal The history of a server whose leader has lost a committed txn of it. */
 export interface LostTxns {
   readonly lastZxid: Zxid;
-  /** The txns that follow the application's present state, up to `lastZxid`. */
-  readonly runs: readonly Run[];
 }
 
 export type Input =

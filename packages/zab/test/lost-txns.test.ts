@@ -34,7 +34,7 @@ class Scene {
     for (const sid of [2, 3]) this.#copies.set(sid, this.imageOf(sid));
   }
 
-  #optionsOf({ sid, storage, clock, application }: ReplicaOptions): Partial<ReplicaOptions> {
+  #optionsOf({ sid, storage, clock }: ReplicaOptions): Partial<ReplicaOptions> {
     return {
       reconfiguration: undefined,
       onEffect: (effect) => this.effects.push(effect),
@@ -43,9 +43,13 @@ class Scene {
         recover: (done) => storage.recover((image) => done({ ...(image as StoredImage), notedCommit: sid === 1 ? this.note : undefined })),
         readLog: (...call) => (this.readLog ?? storage.readLog)(...call),
       },
-      saveLostTxns: ({ runs }, done) => {
-        const rest = runs.flatMap(({ payloads }) => payloads.map((payload) => decode([payload]).text));
-        const texts = [...decode([...application.snapshot()]).texts, ...rest];
+      saveLostTxns: (_, done) => {
+        let texts: string[];
+        storage.recover((image) => {
+          const { snapshot, runs } = image as StoredImage;
+          const rest = runs.flatMap(({ payloads }) => payloads.map((payload) => decode([payload]).text));
+          texts = [...(snapshot === undefined ? [] : decode([...snapshot.pieces]).texts), ...rest];
+        });
         clock.setTimer(this.saving.ms, () => {
           if (this.saving.succeeds) this.backups.push(texts);
           done(this.saving.succeeds);

@@ -1,7 +1,7 @@
 /** Tells what a directory is for, by the names in it (docs/reference/data-formats.md). */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { hasOnlyOwnFiles, isApacheDirectory, isStoreFile, system } from '@quorate/system/internal';
+import { hasOnlyOwnFiles, isApacheDirectory, isLostWrites, isStoreFile, system } from '@quorate/system/internal';
 import { OUTDATED_STORE, STORE } from '../join/instance-files.js';
 import { IDENTITY_FILE } from '../join/stored-identity.js';
 import { SOCKETS } from './socket-directory.js';
@@ -17,7 +17,7 @@ export interface DirectoryPlace {
    * - `file`: the directory of `file:`.
    * - `instance`: the `dataDir` of `{ join }` or `joinEnsemble`.
    * - `server`: the store of a separate server.
-   * - `aside`: a store that was set aside in one of the first two.
+   * - `aside`: a store that was set aside in one of the first three.
    * - `apache`: a data directory of Apache ZooKeeper.
    * - `none`: anything else, or nothing.
    */
@@ -36,7 +36,7 @@ export async function directoryPlace(given: string): Promise<DirectoryPlace> {
   const service = { directory, storeDir: join(directory, STORE) };
   if (existsSync(join(directory, IDENTITY_FILE))) return { kind: 'instance', ...service };
   if (hasStore(directory)) {
-    const isAside = name.startsWith(DAMAGED_STORE) || name.startsWith(OUTDATED_STORE);
+    const isAside = name.startsWith(DAMAGED_STORE) || name.startsWith(OUTDATED_STORE) || isLostWrites(name);
     return { kind: isAside ? 'aside' : 'server', directory, storeDir: directory };
   }
   if (hasStore(service.storeDir) || interruptedCommand(directory) !== undefined) return { kind: 'file', ...service };

@@ -37,8 +37,9 @@ export async function readDirectory(
   const { image, damage } = await readStore(storeDir, options.onProgress);
   refuseMachine(image, directory);
   if (damage !== undefined) throw refusal(`is damaged, ${describeDamage(damage)}`);
-  // A store gets its mark when it has all data of its ensemble.
-  if (image.mark === undefined || (image.mark.ensembleId === '' && image.snapshot === undefined))
+  // A store gets its mark when it has all data of its ensemble. One that is set aside gets no more.
+  const isPart = image.mark === undefined || (image.mark.ensembleId === '' && image.snapshot === undefined);
+  if (isPart && (kind !== 'aside' || (image.snapshot === undefined && image.runs.length === 0)))
     throw refusal('has no data, or only a part');
   try {
     return databaseOf(image);

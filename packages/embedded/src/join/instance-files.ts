@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { realClock, realRandom } from '@quorate/ports';
 import { onceClosed } from '@quorate/ports/internal';
 import {
+  CommitNote,
   completed,
   DATA_MODE,
   DiskCalls,
@@ -13,13 +14,13 @@ import {
   ignoreInGit,
   isLostWrites,
   LockedDirectory,
+  readStore,
   recovered,
-  removeFolder,
   sync,
-  system,
   tampered,
   withStore,
 } from '@quorate/system/internal';
+import { lastZxidOf } from '@quorate/zab/internal';
 import { type Identity, randomId } from './core/identity.js';
 import { changeFor, IDENTITY_FILE, identityIn, TERMS_FILE } from './stored-identity.js';
 
@@ -73,17 +74,31 @@ export class InstanceFiles {
     this.#identity = identity;
     if (name === TERMS_FILE || !this.#stored.has(TERMS_FILE)) return;
     // These terms would count again if the identity returned to its former text.
-    await this.#change((directory) => this.#remove(join(directory, TERMS_FILE)));
+    await this.#change((directory) => this.#calls.remove(join(directory, TERMS_FILE)));
     this.#stored.delete(TERMS_FILE);
   }
 
-  /** A store with a backup of lost writes is set aside instead. That may be their last copy. */
+  /** A store with a backup of lost writes, as 0.10.0 saved them, is set aside instead. */
   deleteStore(): Promise<void> {
     return this.#change(async (directory) => {
       const store = join(directory, STORE);
       const names = existsSync(store) ? await this.#calls.promise('readdir', [store]) : [];
-      await (names.some(isLostWrites) ? this.#move(store, join(directory, OUTDATED_STORE + this.#identity.id)) : this.#remove(store));
+      await (names.some(isLostWrites) ? this.#move(store, join(directory, OUTDATED_STORE + this.#identity.id)) : this.#calls.remove(store));
     });
+  }
+
+  /**
+   * Returns the last txn that the store's server knew to be committed, or else the store's last
+   * txn. Returns undefined if the store cannot be read.
+   */
+  async lastCommit(): Promise<number | undefined> {
+    if (!existsSync(this.storeDir)) return 0;
+    const noted = new CommitNote(this.storeDir, this.#calls).read();
+    if (noted !== undefined) return noted.zxid;
+    const image = (await readStore(this.storeDir).catch(() => undefined))?.image;
+    if (image === undefined || image.damage !== undefined) return undefined;
+    const last = image.runs.at(-1);
+    return last === undefined ? (image.snapshot?.zxid ?? 0) : lastZxidOf(last);
   }
 
   setStoreAside(id: string): Promise<void> {
@@ -114,7 +129,7 @@ export class InstanceFiles {
   }
 
   deleteBackup(): Promise<void> {
-    return this.#change((directory) => this.#remove(join(directory, BACKUP)));
+    return this.#change((directory) => this.#calls.remove(join(directory, BACKUP)));
   }
 
   /** @throws DiskError if somebody has replaced the directory or its identity. */
@@ -147,22 +162,8 @@ export class InstanceFiles {
     return onceClosed(() => this.#calls.promise('rename', [from, to]));
   }
 
-  #remove(path: string): Promise<void> {
-    return system().hasSoundRmSync ? this.#calls.promise('rm', [path, { recursive: true, force: true }]) : removeFolder(path);
-  }
-
   async #replaceFile(path: string, pieces: Iterable<Uint8Array>, mode: number): Promise<void> {
-    const descriptor = await onceClosed(() => this.#calls.promise('open', [`${path}.new`, 'w', mode]));
-    try {
-      let offset = 0;
-      for (const piece of pieces) {
-        for (let at = 0; at < piece.length; ) at += await this.#calls.promise('write', [descriptor, offset + at], piece.subarray(at));
-        offset += piece.length;
-      }
-      await this.#calls.promise('fsync', [descriptor]);
-    } finally {
-      await this.#calls.promise('close', [descriptor]);
-    }
+    await this.#calls.writeFile(`${path}.new`, pieces, mode);
     await this.#move(`${path}.new`, path);
   }
 

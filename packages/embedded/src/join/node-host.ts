@@ -1,6 +1,7 @@
 /** Connects the core of an instance to the operating system. It decides nothing. */
 
 import { hostname } from 'node:os';
+import { dirname } from 'node:path';
 import { unlessAborted } from '@quorate/client/internal';
 import { realClock, realRandom, TickClock, type Timer } from '@quorate/ports/internal';
 import { hostPort, type MemberAddress, membersOf } from '@quorate/protocol/internal';
@@ -54,7 +55,7 @@ export class NodeHost implements Host {
   readonly #givenUp = new AbortController();
   #giveUpTimer: Timer | undefined;
   /** The last work on the files. */
-  #work: Promise<void> | undefined;
+  #work: Promise<unknown> | undefined;
   readonly #port: MemberPort;
   readonly #surroundings: HostParts['surroundings'];
 
@@ -68,6 +69,7 @@ export class NodeHost implements Host {
     const report = (work: Promise<void>, done: Completion): void => void this.#unlessGivenUp(work).then(() => done(), done);
     this.files = {
       saveIdentity: (identity, done) => report(directory.saveIdentity(identity), done),
+      lastCommit: (done) => void this.#unlessGivenUp(directory.lastCommit()).then(done, done),
       deleteStore: (done) => report(directory.deleteStore(), done),
       setStoreAside: (id, done) => report(directory.setStoreAside(id), done),
       detachStore: (done) => report(directory.detachStore(), done),
@@ -113,7 +115,7 @@ export class NodeHost implements Host {
     this.#startServer(options).then(done, done);
   }
 
-  #unlessGivenUp(work: Promise<void>): Promise<void> {
+  #unlessGivenUp<T>(work: Promise<T>): Promise<T> {
     this.#work = work;
     return unlessAborted(work, { signal: this.#givenUp.signal });
   }
@@ -151,7 +153,14 @@ export class NodeHost implements Host {
         maxSessionTimeoutMs: chosen.maxSessionTimeoutMs ?? SESSION_TIMEOUT_TICKS_MAX * tickTimeMs,
         transport: () => transport,
       },
-      { watch, memoryBytes, tokens, surroundings: this.#surroundings, adviceIfLost: ONLY_VOTER },
+      {
+        watch,
+        memoryBytes,
+        tokens,
+        surroundings: this.#surroundings,
+        adviceIfLost: ONLY_VOTER,
+        lostWritesDir: dirname(this.#directory.storeDir),
+      },
       libraries,
     );
     this.running = running;

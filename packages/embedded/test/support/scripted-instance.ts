@@ -106,6 +106,7 @@ export class ScriptedInstance {
   started: LocalServerOptions | undefined;
   /** The reason why the instance is not ready. */
   reason: string | undefined;
+  lastCommit: number | undefined = 0;
   disk: 'sound' | 'hung' | Error = 'sound';
 
   constructor({ identity, settings, config = configOf([1, 2, 3]), leads = false }: Script = {}) {
@@ -213,6 +214,7 @@ export class ScriptedInstance {
           if (error === undefined) this.identity = identity;
           done(error);
         }),
+      lastCommit: (done) => done(this.lastCommit),
       deleteStore: (done) => this.#perform('deleteStore', done),
       setStoreAside: (_, done) => this.#perform('setStoreAside', done),
       detachStore: (done) => this.#perform('detachStore', done),

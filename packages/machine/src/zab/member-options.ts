@@ -1,5 +1,5 @@
 import { checkBoolean, checkWhole, type MemberAddress, type OptionNames, SID_MAX } from '@quorate/protocol/internal';
-import type { DiskTrouble, Rejection, ReplicaOptions, Sid, Storage, Transport } from '@quorate/zab';
+import type { DiskTrouble, KnownCommit, Rejection, ReplicaOptions, Sid, Storage, Transport } from '@quorate/zab/internal';
 import { checkBackupFile } from '../operating/backup-file.js';
 import { type MachineReplicaOptions, REPLICA_OPTION_NAMES } from '../replica-options.js';
 import { isSids } from './member-changes.js';
@@ -54,6 +54,10 @@ export const MEMBER_OPTION_NAMES: OptionNames<MachineMemberOptions> = {
 export interface MemberHost {
   /** @internal The log that reports and counts the damage of the store. */
   readonly damageLog?: { readonly count: number; onDamaged(damage: string): void };
+  /** @internal The note by which a replica knows a commit after a restart. */
+  readonly commitNote?: { read(): KnownCommit | undefined; write(commit: KnownCommit | undefined): void };
+  /** @internal As for `Replica`. */
+  readonly saveLostTxns?: ReplicaOptions['saveLostTxns'];
   /** Returns the address to record for a voter. `Transport.setConfigs` receives it. */
   addressOf?(sid: Sid): MemberAddress | undefined;
   /** Returns the reason why a replica cannot be reached, for messages. */

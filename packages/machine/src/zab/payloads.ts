@@ -12,18 +12,26 @@ const { ENTRY, CONFIG, NO_OP } = TxnType;
 /** The size of the first byte and the time, which precede an entry. */
 export const ENTRY_AT = 9;
 
-export const NO_OP_TXN = Uint8Array.of(NO_OP);
-
 export type Txn =
   | { readonly type: 'entry'; readonly entry: Uint8Array; readonly timeMs: number }
   | { readonly type: 'config'; readonly config: Config }
   | { readonly type: 'noOp' };
 
 export function entryTxn(entry: Uint8Array, timeMs: number): Uint8Array {
-  const payload = new Uint8Array(ENTRY_AT + entry.length);
-  payload[0] = ENTRY;
-  new DataView(payload.buffer).setFloat64(1, timeMs);
+  const payload = timedTxn(ENTRY, timeMs, entry.length);
   payload.set(entry, ENTRY_AT);
+  return payload;
+}
+
+/** Nobody reads its time. That tells apart two histories which have both begun this epoch. */
+export function noOpTxn(timeMs: number): Uint8Array {
+  return timedTxn(NO_OP, timeMs, 0);
+}
+
+function timedTxn(type: number, timeMs: number, restBytes: number): Uint8Array {
+  const payload = new Uint8Array(ENTRY_AT + restBytes);
+  payload[0] = type;
+  new DataView(payload.buffer).setFloat64(1, timeMs);
   return payload;
 }
 

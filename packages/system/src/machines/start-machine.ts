@@ -41,13 +41,19 @@ export async function startMachine<State, C>(machine: Machine<State, C>, options
   const peers = new MachinePeers(options, addresses, limited);
   const damageLog = new DamageLog(options, log);
   const machineLog = new MachineLog(name, log, damageLog);
-  const { storage, released } = openDirectoryStore(options, log, { damageLog, intervalBytesMin: LOG_BYTES, roomWaitMs: ROOM_WAIT_MS });
+  const { storage, lastCopy, commitNote, released } = openDirectoryStore(options, log, {
+    damageLog,
+    intervalBytesMin: LOG_BYTES,
+    roomWaitMs: ROOM_WAIT_MS,
+  });
   const host: MemberHost = {
     addressOf(voter) {
       const endpoint = parseEndpoint(peers.addresses.addressOf(voter) ?? '');
       return endpoint && { host: endpoint.host, quorumPort: endpoint.port, electionPort: endpoint.port };
     },
     damageLog,
+    commitNote,
+    saveLostTxns: lastCopy.saveLostTxns,
     whyUnreached: (voter) => peers.whyUnreached(voter),
     onStatus: () => machineLog.onStatus(),
     onRejection: (rejection) => limited.warn({ sid, ...rejection }, "a peer's message was rejected"),

@@ -34,8 +34,8 @@ import { FULL_VERSION } from './reports/server-version.js';
 import { addAdvice, lostStoreError } from './server-failures.js';
 import type { ServerJoin } from './server-join.js';
 import { ServerPorts } from './server-ports.js';
+import { ApacheLoss } from './store/apache-loss.js';
 import { foundingOf, listeningText, removeInitializeFile } from './store/founding.js';
-import { LastCopy } from './store/last-copy.js';
 import { ServerStore } from './store/server-store.js';
 import { calledError, noteSplit } from './store/split-guard.js';
 import { sizesOf } from './store/store-files.js';
@@ -72,7 +72,7 @@ export class ServerLife {
   readonly #log: Logger;
   /** Undefined if the server has no port for metrics. */
   readonly #timings: ServerTimings | undefined;
-  readonly #lastCopy: LastCopy;
+  readonly #apacheLoss: ApacheLoss;
   readonly #store: ServerStore;
   readonly #founding: FoundingOptions;
   readonly #adviceIfLost: string | undefined;
@@ -113,9 +113,9 @@ export class ServerLife {
       this.#resolveEnded = resolve;
     });
     this.#timings = timings;
-    this.#lastCopy = new LastCopy(config.dataDir, log, this.#clock);
     this.#adviceIfLost = adviceIfLost;
     this.#store = store ?? new ServerStore(config, { log, clock: this.#clock, meter: this.#timings });
+    this.#apacheLoss = new ApacheLoss(this.#store.lastCopy, log);
     this.#founding = foundingOf(config, realRandom);
     const subject = {
       status: () => this.status,
@@ -146,7 +146,7 @@ export class ServerLife {
       sizes: () => sizesOf(config),
       lastSnapshot: () => this.#store.lastSnapshot,
       damageCount: () => this.#store.damageLog.count,
-      lostWritesCount: () => this.#lastCopy.count,
+      lostWritesCount: () => this.#apacheLoss.count + (this.#store.lastCopy?.count ?? 0),
       leadingSinceMs: () => this.#leadingSinceMs,
       links: () => sumOf(this.#ports.listeners.map(({ counts }) => counts)),
     };
@@ -309,8 +309,7 @@ export class ServerLife {
       this.#afterStop = undefined;
     });
     await Promise.all(goodbyes);
-    const released = Promise.all([this.#lastCopy.saved, this.#store.commitNote?.written]).then(() => this.#store.released);
-    await awaitRelease(released, { dataDir: this.#config.dataDir, log: this.#log });
+    await awaitRelease(this.#store.released, { dataDir: this.#config.dataDir, log: this.#log });
     await Promise.all([this.#ports.admin?.close(), this.#ports.metrics?.close(), this.#ports.plainMetrics?.close()]);
     recordAudit(this.#config, this.#log, [{ operation: 'serverStop', result: 'success' }]);
     this.#log.info({ sid: this.sid }, 'closed');
@@ -360,9 +359,9 @@ export class ServerLife {
       },
       onRejection: (rejection) => {
         configured.onRejection?.(rejection);
-        this.#lastCopy.saveIfNeeded(this.#server);
+        this.#apacheLoss.keepIfNeeded(this.#server);
       },
-      saveLostTxns: this.#config.dataDir === undefined ? undefined : (lost, done) => this.#lastCopy.saveLost(this.#server, lost, done),
+      saveLostTxns: this.#store.lastCopy?.saveLostTxns,
       onSplitSign:
         configured.onSplitSign &&
         ((sign) => {

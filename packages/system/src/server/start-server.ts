@@ -14,7 +14,7 @@ import { ownLibraries, type ServerLibraries } from './server-libraries.js';
 import type { EarlyParts } from './server-life.js';
 import { type MediumConfig, ServerMedium } from './server-medium.js';
 import { transportOf } from './server-transport.js';
-import { ServerStore } from './store/server-store.js';
+import { ServerStore, type StoreParts } from './store/server-store.js';
 
 /**
  * Starts a server and resolves when its ports are open. It may still be waiting for its peers then;
@@ -57,7 +57,7 @@ function needsOwnNetwork(config: ServerConfig): boolean {
 /** Starts a server like `startServer`, and shows its core to `watcher`. */
 export async function startWatchedServer(
   given: ServerConfig | OwnTransportConfig,
-  watcher: Pick<EarlyParts, 'watch' | 'surroundings' | 'adviceIfLost' | 'tokens' | 'memoryBytes'>,
+  watcher: Pick<EarlyParts, 'watch' | 'surroundings' | 'adviceIfLost' | 'tokens' | 'memoryBytes'> & Pick<StoreParts, 'lostWritesDir'>,
   libraries: ServerLibraries = ownLibraries,
 ): Promise<RunningServer> {
   const checked = checkedServerConfig(given);
@@ -72,7 +72,7 @@ export async function startWatchedServer(
     config.metrics && new (await import('./monitoring/server-timings.js')).ServerTimings(realClock, await libraries.exporter());
   const join = config.join === undefined ? undefined : new ServerJoin(config);
   const log = loggerOf(config);
-  const store = new ServerStore(config, { log, clock: realClock, meter: timings });
+  const store = new ServerStore(config, { log, clock: realClock, meter: timings, lostWritesDir: watcher.lostWritesDir });
   let transport: Transport | undefined;
   let running: RunningServer | undefined;
   try {

@@ -1,4 +1,6 @@
 /** Opens the store in a directory, for a server or for a replica of a machine. */
+
+import { resolve } from 'node:path';
 import { describeDamage, LogStorage, type Notice } from '@quorate/log';
 import { type Disk, realClock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
@@ -7,8 +9,11 @@ import type { DamageLog } from '../logging/damage-log.js';
 import { type Logger, warnAloud } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
 import { buildFolderWarning } from './build-folder.js';
+import { CommitNote } from './commit-note.js';
+import { DiskCalls } from './disk-calls.js';
 import { FileDisk } from './file-disk.js';
 import { closeToOthers } from './file-modes.js';
+import { LastCopy } from './last-copy.js';
 
 /** The time for which a server with a full disk waits for commits that let it free its log. */
 const ROOM_WAIT_MS = 5_000;
@@ -20,14 +25,24 @@ interface DirectoryStoreOptions {
   readonly intervalBytesMin?: number;
   readonly roomWaitMs?: number;
   readonly ownsLoop?: boolean | undefined;
+  /** The directory in which lost writes are kept; by default that of the store. */
+  readonly lostWritesDir?: string | undefined;
+}
+
+export interface DirectoryStore {
+  readonly storage: Storage;
+  readonly lastCopy: LastCopy;
+  readonly commitNote: CommitNote;
+  /** Resolves when the store is closed, and nothing more is written to its directory. */
+  readonly released: Promise<void>;
 }
 
 /** Returns the store in a directory, which logs its notices. Recovering it takes the lock. */
 export function openDirectoryStore(
   { sid, dataDir }: { readonly sid: number; readonly dataDir: string },
   log: Logger,
-  { damageLog, meter, onSkipped, intervalBytesMin, ownsLoop, roomWaitMs = ROOM_WAIT_MS }: DirectoryStoreOptions,
-): { readonly storage: Storage; readonly released: Promise<void> } {
+  { damageLog, meter, onSkipped, intervalBytesMin, ownsLoop, lostWritesDir = dataDir, roomWaitMs = ROOM_WAIT_MS }: DirectoryStoreOptions,
+): DirectoryStore {
   const warning = buildFolderWarning(dataDir);
   if (warning !== undefined) warnAloud(log, { sid, dataDir }, warning);
   closeToOthers(dataDir, log);
@@ -46,7 +61,10 @@ export function openDirectoryStore(
     intervalBytesMin,
     onNotice,
   });
-  return { storage, released: disk.released };
+  const lastCopy = new LastCopy(storage, { sid, storeDir: resolve(dataDir), parent: resolve(lostWritesDir) }, log);
+  const commitNote = new CommitNote(dataDir, new DiskCalls({ ownsLoop: ownsLoop === true }));
+  const released = disk.released.then(async () => void (await Promise.all([lastCopy.kept, commitNote.written])));
+  return { storage, lastCopy, commitNote, released };
 }
 
 function noticeFields(notice: Notice): object {

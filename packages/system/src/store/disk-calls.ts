@@ -1,6 +1,8 @@
 /** Chooses the thread for each call of one disk. */
-import { macrotask, nextTick, realClock } from '@quorate/ports/internal';
+import { macrotask, nextTick, onceClosed, realClock } from '@quorate/ports/internal';
+import { system } from '../system.js';
 import { BlockingBudget } from './blocking-budget.js';
+import { removeFolder } from './directory-entries.js';
 import { diskThreads } from './disk-threads.js';
 import { type Callback, type CallName, callHere, type FileCall, type FileResults } from './file-call.js';
 
@@ -43,6 +45,26 @@ export class DiskCalls {
   async flush(path: string, flags: 'r' | 'r+'): Promise<void> {
     const descriptor = await this.promise('open', [path, flags]);
     await this.promise('fsync', [descriptor]).finally(() => this.promise('close', [descriptor]));
+  }
+
+  /** Creates or overwrites a file, and flushes it. */
+  async writeFile(path: string, pieces: Iterable<Uint8Array>, mode: number): Promise<void> {
+    const descriptor = await onceClosed(() => this.promise('open', [path, 'w', mode]));
+    try {
+      let offset = 0;
+      for (const piece of pieces) {
+        for (let at = 0; at < piece.length; ) at += await this.promise('write', [descriptor, offset + at], piece.subarray(at));
+        offset += piece.length;
+      }
+      await this.promise('fsync', [descriptor]);
+    } finally {
+      await this.promise('close', [descriptor]);
+    }
+  }
+
+  /** Removes a file, or a folder with all that is in it, if it exists. */
+  remove(path: string): Promise<void> {
+    return system().hasSoundRmSync ? this.promise('rm', [path, { recursive: true, force: true }]) : removeFolder(path);
   }
 
   /** Makes a call. Never calls back before it returns. */

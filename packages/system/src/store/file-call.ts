@@ -11,10 +11,13 @@ const found = new Uint8Array(SAMPLE_BYTES);
 /** The functions of `node:fs` that may be called, and their results. */
 export interface FileResults {
   close: undefined;
+  copyFile: undefined;
   fdatasync: undefined;
   fstat: Pick<fs.Stats, 'size'>;
   fsync: undefined;
   ftruncate: undefined;
+  link: undefined;
+  mkdir: undefined;
   open: number;
   read: number;
   readdir: string[];

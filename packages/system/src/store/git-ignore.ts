@@ -20,7 +20,7 @@ const TEXT = '# Written by Quorate, and removed if this folder gets other files.
 const STORED_TEXT = '# Written by Quorate. This folder has had a backup of lost writes.\n*\n';
 
 /** The folders of a directory (docs/reference/data-formats.md). */
-const PARTS = /^(?:local|store|(?:restoring|recovering)-store|(?:damaged|outdated)-store-.+)$/;
+const PARTS = /^(?:local|store|(?:restoring|recovering)-store|(?:damaged-store|outdated-store|lost-writes)-.+)$/;
 
 /** The files that are neither sockets nor those of a store, and those that a system adds. */
 const FILES =
@@ -75,7 +75,7 @@ export function isStoreFile(name: string): boolean {
   return /^(?:manifest-[ab]|(?:segment|snapshot)-\d{10})$/.test(name);
 }
 
-/** Recognises a backup of lost writes, whole or being written. */
+/** Recognises a folder of lost writes, or the backup that 0.10.0 saved, whole or being written. */
 export function isLostWrites(name: string): boolean {
-  return /^lost-writes-0x[0-9a-f]+(?:-\d+)?\.backup(?:\.\d+\.partial)?$/.test(name);
+  return /^lost-writes-0x[0-9a-f]+(?:-[0-9a-f]{8}|(?:-\d+)?\.backup)(?:\.\d+\.partial)?$/.test(name);
 }

@@ -57,13 +57,11 @@ export function losesCommit(peer: RoleHost, { finding }: FollowingState, kept: Z
 /** Records a loss. Returns what the driver must save or report, unless it is busy with that. */
 export function noteLoss(peer: RoleHost): LostTxns | undefined {
   const { state, savesLostTxns } = peer;
-  const { log, loss, lane, lastDelivered } = state;
-  // Until a snapshot is installed, the application's state does not belong to the log.
-  if (loss?.stage === 'SAVING' || isSaved(state) || lane.some(({ type }) => type === 'installSnapshot')) return undefined;
+  const { log, loss } = state;
+  if (loss?.stage === 'SAVING' || isSaved(state)) return undefined;
   const { lastZxid } = log;
   state.loss = { lastZxid, stage: savesLostTxns ? 'SAVING' : 'SAVED' };
-  // The txns after the known commit are saved too, because they may have been acknowledged.
-  return { lastZxid, runs: log.runs(lastDelivered, lastZxid) };
+  return { lastZxid };
 }
 
 export function lossReason({ state, savesLostTxns }: RoleHost): string {

@@ -3,7 +3,7 @@
  * empty directory to a sid, as `planEntry` decides. It also takes it out of its ensemble again.
  */
 import { formatConfig } from '@quorate/protocol/internal';
-import type { Config } from '@quorate/server';
+import type { Completion, Config } from '@quorate/server';
 import { readConfig } from '@quorate/zab/internal';
 import type { Directory } from './directory.js';
 import { type EntryPlan, planEntry, planUnfounded } from './entry-plan.js';
@@ -12,6 +12,7 @@ import { ABANDONED_MAX, type Identity, randomId } from './identity.js';
 import type { IdentityFile, Task } from './identity-file.js';
 import type { OutdatedReason } from './lineage.js';
 import { foundingConfig, holdsSid, idOf, sidOf } from './roster.js';
+import { continues, type Timeline } from './timeline.js';
 
 /** The ticks for which an instance without data waits for one that has vanished. */
 const ORPHAN_TICKS = 20;
@@ -24,6 +25,11 @@ interface EnrollmentOptions {
   /** A task that stops the server, if one runs. */
   readonly stopServer: Task;
   onFailure(error: Error): void;
+}
+
+function keptText(folder: string): string {
+  const guide = 'see "If a leader has lost writes" in docs/operating/backup.md';
+  return `the ensemble may lack acknowledged writes of this instance's old store, so that is kept as ${folder}: ${guide}`;
 }
 
 export class Enrollment {
@@ -132,7 +138,7 @@ export class Enrollment {
    */
   #takeSid({ id: from, config: text = '', ensemble, terms, abandoned, origin }: Identity): boolean {
     const { host, file } = this.#options;
-    const { id, store, backup } = file.identity;
+    const { id, backup } = file.identity;
     const config = readConfig(text);
     const sid = config && sidOf(config, id);
     if (config === undefined || sid === undefined || ensemble === undefined) return false;
@@ -140,11 +146,25 @@ export class Enrollment {
     // An old store must not vote under a new sid, because it lacks the promises made under that
     // sid. The admission proves that the ensemble commits without the old store.
     file.run(
-      (done) => (store === 'OUTDATED' ? host.files.setStoreAside(id, done) : host.files.deleteStore(done)),
+      (done) => this.#clearStore({ terms: terms ?? [], committed: config.version }, done),
       (done) => (from === id && backup !== undefined ? host.files.restoreStore(done) : done()),
       file.update({ ensemble, admission, config: text, terms, abandoned, origin, store: undefined }),
     );
     return true;
+  }
+
+  /** Deletes the old store if the ensemble has all of its commits. It may be their last copy. */
+  #clearStore(ensemble: Timeline, done: Completion): void {
+    const { host, file, settings } = this.#options;
+    const { id, store, isFounded, terms = [] } = file.identity;
+    if (store === 'OUTDATED') return host.files.setStoreAside(id, done);
+    if (isFounded !== true) return host.files.deleteStore(done);
+    host.files.lastCommit((committed) => {
+      if (committed instanceof Error) return done(committed);
+      if (committed === 0 || (committed !== undefined && continues(ensemble, { terms, committed }))) return host.files.deleteStore(done);
+      host.log.warn({ dataDir: settings.dataDir }, keptText(`outdated-store-${id} in ${settings.dataDir}`));
+      host.files.setStoreAside(id, done);
+    });
   }
 
   /** Draws a new id after a while, which withdraws this instance from every founding. */

@@ -30,6 +30,8 @@ export interface Host {
 export interface Files {
   /** Replaces the identity atomically and durably. This alone is called while a server runs. */
   saveIdentity(identity: Identity, done: Completion): void;
+  /** Finds the store's last known commit: 0 if it is empty, and undefined if it is unreadable. */
+  lastCommit(done: (result: number | undefined | Error) => void): void;
   deleteStore(done: Completion): void;
   /** Moves the store out of the way, if there is one, and keeps it for the operator. */
   setStoreAside(id: string, done: Completion): void;

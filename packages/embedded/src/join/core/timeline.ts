@@ -60,7 +60,7 @@ function coldRivalOf(term: Term, { terms }: Timeline): Term | undefined {
 }
 
 function firstOutdatedTerm({ terms }: Timeline, other: Timeline): Term | undefined {
-  const committed = [...other.terms.map(({ base }) => base), other.committed];
+  const committed = commitsOf(other);
   return terms.find((term) => {
     const rival = other.terms.find(({ epoch }) => epoch === term.epoch);
     if (rival?.base === term.base) return compareStarts(term, rival) < 0;
@@ -71,6 +71,19 @@ function firstOutdatedTerm({ terms }: Timeline, other: Timeline): Term | undefin
 /** Orders terms with one base. The result is negative if `a` began later, and so gives way. */
 function compareStarts(a: Term, b: Term): number {
   return b.wallMs - a.wallMs || b.nonce - a.nonce;
+}
+
+/** Returns true if `other` provably has every commit of `own`. */
+export function continues(other: Timeline, own: Timeline): boolean {
+  const commit = Math.max(...commitsOf(own));
+  const epoch = epochOf(commit as Zxid);
+  const [ours, theirs] = [own, other].map(({ terms }) => terms.find((term) => term.epoch === epoch));
+  if (ours === undefined || ours.nonce !== theirs?.nonce) return false;
+  return commitsOf(other).some((zxid) => zxid >= commit && epochOf(zxid as Zxid) === epoch);
+}
+
+function commitsOf({ terms, committed }: Timeline): number[] {
+  return [...terms.map(({ base }) => base), committed];
 }
 
 /** Returns the epoch of the last term, or 0. */

@@ -9,13 +9,13 @@ import { CheckedStorage } from '@quorate/zab/internal';
 import { checkNotOvertaken } from '../../apache/import-record.js';
 import { DamageLog } from '../../logging/damage-log.js';
 import type { Logger } from '../../logging/logger.js';
-import { openDirectoryStore } from '../../store/directory-store.js';
-import { DiskCalls } from '../../store/disk-calls.js';
+import type { CommitNote } from '../../store/commit-note.js';
+import { type DirectoryStore, openDirectoryStore } from '../../store/directory-store.js';
 import { awaitRelease } from '../../store/hung-disk.js';
+import type { LastCopy } from '../../store/last-copy.js';
 import { refuseMachine } from '../../store/refuse-machine.js';
 import { recovered } from '../../store/store-calls.js';
 import type { ServerConfig } from '../config/server-config.js';
-import { CommitNote } from './commit-note.js';
 import { meteredStorage } from './metered-storage.js';
 import { imageAtStart, recordedConfigs } from './recorded-config.js';
 import { spendAbandon, withoutSpentAbandon } from './spent-abandon.js';
@@ -38,13 +38,14 @@ export interface LastSnapshot {
   readonly wallMs: number;
 }
 
-interface StoreParts {
+export interface StoreParts {
   readonly log: Logger;
   readonly clock: Clock;
   /** Undefined if nothing is measured. */
   readonly meter?: StoreMeter | undefined;
   /** True if the server has no peers and a thread of its own, which may then wait for the disk. */
   readonly ownsLoop?: boolean | undefined;
+  readonly lostWritesDir?: string | undefined;
 }
 
 export class ServerStore {
@@ -56,6 +57,8 @@ export class ServerStore {
   readonly damageLog: DamageLog;
   /** Undefined without a directory. */
   readonly commitNote: CommitNote | undefined;
+  /** Undefined without a directory. */
+  readonly lastCopy: LastCopy | undefined;
   /** Resolves when the store is closed, and another process may open its files. */
   readonly released: Promise<void>;
   /** A summary of the store at startup; undefined until it has been recovered. */
@@ -76,10 +79,10 @@ export class ServerStore {
   constructor(config: ServerConfig, parts: StoreParts) {
     const { log, clock, meter } = parts;
     this.damageLog = new DamageLog(config, log);
-    const { storage, released } = this.#open(config, parts);
+    const { storage, released, commitNote, lastCopy } = this.#open(config, parts);
     this.released = released;
-    this.commitNote =
-      config.dataDir === undefined ? undefined : new CommitNote(config.dataDir, new DiskCalls({ ownsLoop: parts.ownsLoop === true }));
+    this.commitNote = commitNote;
+    this.lastCopy = lastCopy;
     this.#config = config;
     this.#log = log;
     this.#metered = meteredStorage(storage, clock, {
@@ -154,13 +157,16 @@ export class ServerStore {
     return this.#opened;
   }
 
-  #open({ dataDir, storage, sid = 1 }: ServerConfig, { log, meter, ownsLoop }: StoreParts): Pick<ServerStore, 'storage' | 'released'> {
+  #open(
+    { dataDir, storage, sid = 1 }: ServerConfig,
+    { log, meter, ownsLoop, lostWritesDir }: StoreParts,
+  ): Pick<ServerStore, 'storage' | 'released'> & Partial<DirectoryStore> {
     // No method is required, because a lone server never calls some of them.
     if (storage !== undefined) return { storage: borrowing(new CheckedStorage(storage(), [])), released: Promise.resolve() };
     if (dataDir === undefined) return { storage: new MemoryStorage({ clock: realClock }), released: Promise.resolve() };
     const onSkipped = (zxid: Zxid): void => {
       this.#skipped = zxid;
     };
-    return openDirectoryStore({ sid, dataDir }, log, { damageLog: this.damageLog, meter, onSkipped, ownsLoop });
+    return openDirectoryStore({ sid, dataDir }, log, { damageLog: this.damageLog, meter, onSkipped, ownsLoop, lostWritesDir });
   }
 }

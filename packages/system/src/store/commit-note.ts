@@ -6,8 +6,8 @@ import { constants, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32, encodeUtf8, type Zxid } from '@quorate/protocol/internal';
 import type { KnownCommit } from '@quorate/zab/internal';
-import type { DiskCalls } from '../../store/disk-calls.js';
-import { DATA_MODE } from '../../store/file-modes.js';
+import type { DiskCalls } from './disk-calls.js';
+import { DATA_MODE } from './file-modes.js';
 
 /** At the ending `.json` alone, nodemon would restart a service. */
 const FILE = 'servedcommit.json.new';

@@ -182,11 +182,15 @@ test('a server that uses TLS before the others says that TLS is the trouble', as
 
 test.each(['secureClient', 'webSocket'] as const)('%s with TLS has no plain port beside it, unless an option names one', async (name) => {
   const options = { memory: true, [name]: { port: 0, tls: await (await Authority.found('ours')).issue() } };
-  const servers = [{ sid: 1, host: '127.0.0.1', quorumPort: 1, electionPort: 2, client: { host: '127.0.0.1', port: 2181 } }];
+  const own = { sid: 1, host: '127.0.0.1', quorumPort: 1, electionPort: 2, client: { host: '127.0.0.1', port: 2181 } };
   // These would bind the default port.
-  for (const config of [{ memory: true }, { memory: true, webSocket: { port: 0 } }, { ...options, servers }])
+  for (const config of [{ memory: true }, { memory: true, webSocket: { port: 0 } }, { ...options, servers: [own] }])
     expect(checkedServerConfig(config).client).toBeUndefined();
   expect(checkedServerConfig(options).client).toBe(false);
+  if (name === 'webSocket')
+    expect(() => checkedServerConfig({ ...options, join: 'a:1', servers: [{ ...own, client: undefined }] })).toThrow(
+      'join needs a client port',
+    );
   await using alone = await startServer(options);
   await using both = await startServer({ ...options, client: { port: 0 } });
   expect([alone.clientAddress, both.clientAddress]).toEqual([undefined, expect.any(String)]);

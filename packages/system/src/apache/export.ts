@@ -68,7 +68,7 @@ export async function exportApache(options: ExportOptions): Promise<Exported> {
   const voters = membersIn(database)?.voters ?? mark?.voters ?? [];
   forgetMembers(database);
   const { lastZxid, tree, sessions } = database;
-  await mkdir(folder);
+  await mkdir(folder, { mode: 0o775 });
   const { acceptedEpoch } = image;
   // A restore skips epochs, so that no zxid is used again. A standalone Apache ignores the files of
   // the epochs, and counts on from the snapshot's name. Its leaders name an epoch's start so too.

@@ -298,7 +298,7 @@ function checkJoin(config: ServerConfig): void {
   if (config.servers === undefined) throw new TypeError("join needs this server's own address: in servers, or as server.N in zoo.cfg");
   if (config.abandonVoters === true || config.reconfigEnabled === false)
     throw new TypeError('join excludes abandonVoters and reconfigEnabled: false');
-  if (config.client === false && config.secureClient === undefined)
+  if ((config.client === false || asksOnlyForTls(config)) && config.secureClient === undefined)
     throw new TypeError('join needs a client port, which the configuration names');
 }
 

@@ -40,6 +40,7 @@ test.each([
   expect(service.logged(new RegExp(`^3: .*${kept}.*If a leader has lost writes`))).toHaveLength(1);
   const file = join(service.dataDir(0), '../lost.backup');
   expect((await run('doctor', join(service.dataDir(3), kept))).text).toContain('was set aside');
+  expect((await run('shell', join(service.dataDir(3), kept), 'ls', '/')).text).toContain('lost');
   expect((await run('backup', join(service.dataDir(3), kept), file)).code).toBe(0);
 
   await Promise.all([...others, 3].map((host) => service.crash(host)));

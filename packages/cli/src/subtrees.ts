@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
 import type { Client } from '@quorate/client';
 import { pathFault } from '@quorate/protocol';
-import { closeSession, openSession, REACH_HELP, type ReachValues, reach, reachOptions } from './given-client.js';
+import { closeSession, openSession, REACH_HELP, type Reached, reach, reachOptions } from './given-client.js';
 import { givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, UsageError, writeLines } from './io.js';
 import { keepOutputPrivate } from './private-output.js';
@@ -16,8 +16,8 @@ export const EXPORT_TREE_HELP = `quorate export-tree PLACE PATH [options]: write
 
 ${PLACE_HELP}
 ${REACH_HELP}
-Ephemerals are left out. ACLs are kept, with the hashes of digest ids if the client may see them.
-The limits are ${ZNODES_MAX} znodes and ${BYTES_MAX / 2 ** 20} MiB.
+Ephemerals are left out. Sequential numbers, TTLs and ACLs are kept, with the hashes of digest ids
+if the client may see them. The limits are ${ZNODES_MAX} znodes and ${BYTES_MAX / 2 ** 20} MiB.
 
 Exit code: 0 on success, 1 on failure or if ACLs have hidden a part, 2 for invalid options.
 `;
@@ -45,9 +45,16 @@ export async function exportTree(args: readonly string[], io: Io): Promise<ExitC
   keepOutputPrivate(io);
   const { exportSubtree, exportText } = await import('./dashboard-parts.js');
   const options = { znodesMax: ZNODES_MAX, bytesMax: BYTES_MAX, keepsDigests: true, signal: io.stop };
-  const subtree = await withClient(where, values, io, (client) => exportSubtree(client, path, options));
+  await using reached = await reach(givenPlace(where, { values, io, bareName: 'host' }), values, io);
+  const subtree = await withClient(reached, io, (client) => {
+    const read = (outer: Client) => exportSubtree(client, path, { ...options, outer });
+    return client.chroot === '/'
+      ? read(client)
+      : withClient({ ...reached, connector: { ...reached.connector, chroot: undefined } }, io, read);
+  });
   for (const piece of exportText(subtree)) writeLines(io.stdout, piece);
-  const { ephemerals, unreadable } = subtree;
+  const { ephemerals, hidesTtls, unreadable } = subtree;
+  if (hidesTtls) io.stderr.write('these servers do not tell which znodes have a TTL, so an import will ask for them\n');
   if (ephemerals !== undefined) io.stderr.write(`ephemerals that were left out: ${ephemerals}\n`);
   if (unreadable === undefined) return ExitCode.OK;
   io.stderr.write(`quorate: ACLs have hidden ${unreadable.length} of the znodes, which "unreadable" lists: log in to export them\n`);
@@ -63,7 +70,8 @@ export async function importTree(args: readonly string[], io: Io): Promise<ExitC
   const { importSubtree, parseExport } = await import('./dashboard-parts.js');
   const subtree = parseExport(await (file === '-' ? buffer(io.stdin) : readFile(file)), file === '-' ? 'the input' : file);
   const options = { znodesMax: ZNODES_MAX, overwrite, dryRun, signal: io.stop };
-  const { created, changed, unchanged } = await withClient(where, values, io, (client) => importSubtree(client, path, subtree, options));
+  await using reached = await reach(givenPlace(where, { values, io, bareName: 'host' }), values, io);
+  const { created, changed, unchanged } = await withClient(reached, io, (client) => importSubtree(client, path, subtree, options));
   io.stdout.write(`${dryRun ? 'nothing was written; it would be: ' : ''}${created} created, ${changed} changed, ${unchanged} unchanged\n`);
   if (changed > 0 && !overwrite) throw new Error(`${changed} znodes have other data, so the import needs --overwrite`);
   return ExitCode.OK;
@@ -74,8 +82,7 @@ function checkPath(path: string): void {
   if (fault !== undefined) throw new UsageError(`PATH must be that of a znode, like /config: ${fault}`);
 }
 
-async function withClient<T>(where: string, values: ReachValues, io: Io, work: (client: Client) => Promise<T>): Promise<T> {
-  await using reached = await reach(givenPlace(where, { values, io, bareName: 'host' }), values, io);
+async function withClient<T>(reached: Reached, io: Io, work: (client: Client) => Promise<T>): Promise<T> {
   const client = await openSession(reached, io);
   try {
     await client.sync('/', { signal: io.stop });

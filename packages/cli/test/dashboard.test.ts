@@ -75,6 +75,13 @@ test('a subtree is copied through a pipe, and a hidden part fails the export', a
   expect((await start(['export-tree', hosts, '/copy', '--auth=ann:secret']).ended()).out).toBe(out);
 });
 
+test('an export below a chroot has the TTLs', async () => {
+  const hosts = await servers();
+  const lifetimes = [{ path: '/', ttlMs: 600_000 }];
+  await start(['import-tree', hosts, '/top/lease', '-'], JSON.stringify({ format: 1, znodes: [{ path: '/' }], lifetimes })).ended();
+  expect(JSON.parse((await start(['export-tree', `${hosts}/top`, '/lease']).ended()).out)).toMatchObject({ lifetimes });
+});
+
 test('a dry run fails if the import needs --overwrite', async () => {
   const command = ['import-tree', await servers(), '/app', '-', '--dry-run'];
   const file = JSON.stringify({ format: 1, znodes: [{ path: '/', text: 'other' }] });

@@ -372,6 +372,14 @@ export interface Subtree {
    * apart.
    */
   readonly nullData?: readonly string[] | undefined;
+  /** The next sequential number of each znode where it is not the number of its exported children. */
+  readonly sequences?: readonly { readonly path: string; readonly next: number }[] | undefined;
+  /** The containers, and the znodes with a TTL. */
+  readonly lifetimes?:
+    | readonly { readonly path: string; readonly isContainer?: true | undefined; readonly ttlMs?: number | undefined }[]
+    | undefined;
+  /** True if the servers allow a TTL, and do not tell which znodes have one. */
+  readonly hidesTtls?: true | undefined;
   /** The number of ephemerals, which are left out. */
   readonly ephemerals?: number | undefined;
   /** The znodes that are left out, with everything below them, because of their ACL. */

@@ -179,6 +179,11 @@ export class Inspector {
     await Promise.all([this.#session.close(), this.#outer.close()]);
   }
 
+  /** Returns a client without the chroot, for work within `use`. */
+  outer(): Promise<Client> {
+    return this.#outer.connected();
+  }
+
   #forget(): void {
     for (const cache of [this.#survey, this.#coordination, this.#warnings, this.children]) cache.forget();
   }

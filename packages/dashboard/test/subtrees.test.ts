@@ -44,6 +44,7 @@ test('an export says what it leaves out, and protected znodes stay protected', (
       format: 1,
       znodes: [{ path: '/' }, { path: '/app' }],
       nullData: [],
+      sequences: [{ path: '/app', next: 2 }],
       ephemerals: 1,
       unreadable: ['/app/key'],
     });

@@ -13,7 +13,7 @@ export { lagText } from './core/replica/troubles.js';
 export { MIGRATOR, type Migrator } from './core/state/versions.js';
 export { flattenResult } from './core/values/flattener.js';
 export { encodeState } from './core/values/state-codec.js';
-export { entriesOf, ZnodeLayout } from './core/znode-layout.js';
+export { ZnodeLayout } from './core/znode-layout.js';
 export * from './index.js';
 export { type Observation, observe } from './machine-replica.js';
 export { readBackup as readMachineBackup } from './operating/backup-file.js';

@@ -51,7 +51,7 @@ export {
   type Surroundings,
 } from './reporter.js';
 export { BACKUP_PATH, BACKUP_SILENCE_MS_MAX, BACKUPS_MAX } from './requests/backup-reads.js';
-export { HISTORY_PATH, LEADER_PATH, SESSIONS_PATH, STATUS_PATH } from './requests/virtual-znodes.js';
+export { HISTORY_PATH, LEADER_PATH, LIFETIME_PATH, type Lifetime, SESSIONS_PATH, STATUS_PATH } from './requests/virtual-znodes.js';
 export { configReader } from './state/config-reader.js';
 export { Database } from './state/database.js';
 export { REST_MS } from './ticker.js';

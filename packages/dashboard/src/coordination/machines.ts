@@ -1,7 +1,9 @@
 /** Reads the end of a machine's log, and how far each replica has applied it. */
+
 import { inBatches } from '@quorate/client/internal';
-import { entriesOf, ZnodeLayout } from '@quorate/machine/internal';
+import { ZnodeLayout } from '@quorate/machine/internal';
 import { formatSessionId, joinPath, pathFault } from '@quorate/protocol';
+import { childrenEver } from '@quorate/protocol/internal';
 import { fieldsOf } from '@quorate/recipes/internal';
 import type { Machine, Replica } from '../answers.js';
 import type { Reader } from '../reader.js';
@@ -29,7 +31,7 @@ export async function readMachine(reader: Reader, path: string, name: string): P
   if (typeof id !== 'string' || pathFault(segmentPath) !== undefined) return undefined;
   const stat = await reader.stat(segmentPath);
   const version = Math.max(numberIn(Object(snapshot).version) ?? 0, ...found.map(({ inForce }) => inForce));
-  const end = { segment, entries: stat === undefined ? 0 : entriesOf(stat) };
+  const end = { segment, entries: stat === undefined ? 0 : childrenEver(stat) };
   const replicas = found.map(({ replica, keepsUp }) => (keepsUp ? { ...replica, ...end } : replica));
   return { name, path, version: version === 0 ? null : version, ...end, replicas };
 }

@@ -90,7 +90,7 @@ function countRoute(call: ApiCall): Promise<object> {
 async function exportRoute(call: ApiCall): Promise<object> {
   const hasPages = await call.inspector().read((reader) => reader.isSureOfPages());
   const options = { znodesMax: ZNODES_MAX, bytesMax: EXPORT_BYTES_MAX, keepsDigests: false, hasPages, signal: call.signal };
-  return call.inspector().use((client) => exportSubtree(client, pathIn(call), options));
+  return call.inspector().use(async (client) => exportSubtree(client, pathIn(call), { ...options, outer: await call.inspector().outer() }));
 }
 
 function set(call: ApiCall): Promise<object> {

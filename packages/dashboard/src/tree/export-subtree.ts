@@ -1,12 +1,13 @@
 /** Reads a subtree as JSON (docs/reference/dashboard-api.md). Others may change it meanwhile. */
 import { isUtf8 } from 'node:buffer';
 import { type Client, inBatches, unless } from '@quorate/client/internal';
-import { type Acl, isZooKeeperError, joinPath, Permission, TextSet } from '@quorate/protocol/internal';
+import { type Acl, childrenEver, isZooKeeperError, joinPath, Permission, TextSet } from '@quorate/protocol/internal';
 import { maskDigests } from '@quorate/server/internal';
 import type { AclEntry, ExportedZnode, Subtree } from '../answers.js';
 import { ApiError } from '../api-error.js';
+import { allowsTtls, readLifetime } from './lifetimes.js';
 import { shortKey } from './short-key.js';
-import { aclEntries, countSubtree, isReserved } from './znodes.js';
+import { aclEntries, below, countSubtree, isReserved } from './znodes.js';
 
 export interface ExportOptions {
   readonly znodesMax: number;
@@ -16,14 +17,30 @@ export interface ExportOptions {
   readonly keepsDigests: boolean;
   /** True if the server lists children in pages, so that a list can end at the limit. */
   readonly hasPages?: boolean;
+  /** A client of the same servers without the chroot, if the client has one. */
+  readonly outer?: Client | undefined;
   readonly signal?: AbortSignal | undefined;
+}
+
+/** The counter of a znode, and the number of its children in the export. */
+interface Parent {
+  readonly path: string;
+  readonly next: number;
+  readonly isContainer: boolean;
+  children: number;
+}
+
+/** A path to read. */
+interface Entry {
+  readonly path: string;
+  readonly parent?: Parent | undefined;
 }
 
 /** @throws ApiError TOO_LARGE; ZooKeeperError NO_NODE or NO_AUTH for the top znode. */
 export async function exportSubtree(
   client: Client,
   top: string,
-  { znodesMax, bytesMax, keepsDigests, hasPages = false, signal }: ExportOptions,
+  { znodesMax, bytesMax, keepsDigests, hasPages = false, outer = client, signal }: ExportOptions,
 ): Promise<Subtree> {
   const options = { signal };
   const tooLarge = (limit: string): ApiError =>
@@ -32,6 +49,10 @@ export async function exportSubtree(
   const znodes: ExportedZnode[] = [];
   const nullData: string[] = [];
   const unreadable: string[] = [];
+  const lifetimes: NonNullable<Subtree['lifetimes']>[number][] = [];
+  const parents: Parent[] = [];
+  const lifetimeAt = (path: string) => readLifetime(outer, below(client.chroot, path), options);
+  const tellsLifetimes = (await lifetimeAt(top)) !== undefined;
   let [ephemerals, bytes, listedBytes, aclBytes] = [0, 0, 0, 0];
   const acls = new Map<string, AclEntry[]>();
 
@@ -64,12 +85,13 @@ export async function exportSubtree(
     return [...names];
   };
 
-  /** Returns the znode, unless it is left out, and the paths of its children. */
-  const read = async (path: string): Promise<{ znode?: ExportedZnode; children: string[] }> => {
+  /** Returns the znode, unless it is left out, and its children. */
+  const read = async ({ path, parent }: Entry): Promise<{ znode?: ExportedZnode; children: Entry[] }> => {
     const absolute = below(top, path);
-    const found = await unless('NO_NODE', Promise.all([client.getDataOrNull(absolute, options), client.getACL(absolute, options)]));
+    const reads = [client.getDataOrNull(absolute, options), client.getACL(absolute, options)] as const;
+    const found = await unless('NO_NODE', Promise.all([...reads, tellsLifetimes ? lifetimeAt(absolute) : undefined]));
     if (found === undefined) return { children: [] };
-    const [{ data, stat }, { acl }] = found;
+    const [{ data, stat }, { acl }, { isContainer, ttlMs } = {}] = found;
     if (stat.ephemeralOwner !== 0n) {
       ephemerals++;
       return { children: [] };
@@ -79,25 +101,36 @@ export async function exportSubtree(
     if (bytes > bytesMax) throw tooLarge(`${bytesMax} bytes`);
     const names = stat.numChildren === 0 ? undefined : await unless('NO_NODE', list(path));
     const znode = { path, ...dataFields(data), ...(!isOpen(acl) && { acl: entriesOf(acl) }) };
-    return { znode, children: names?.sort().map((name) => joinPath(path, name)) ?? [] };
+    // The counter must cover the children that were created until they were listed.
+    const next = childrenEver((names && (await client.exists(absolute, options))) ?? stat);
+    const own = next === 0 ? undefined : { path, next, isContainer: isContainer === true, children: 0 };
+    if (own !== undefined) parents.push(own);
+    if (parent !== undefined) parent.children++;
+    if (isContainer || ttlMs !== undefined) lifetimes.push(isContainer ? { path, isContainer } : { path, ttlMs });
+    return { znode, children: names?.sort().map((name) => ({ path: joinPath(path, name), parent: own })) ?? [] };
   };
-  const readIfAllowed = (path: string): ReturnType<typeof read> =>
-    read(path).catch((error) => {
+  const readIfAllowed = (entry: Entry): ReturnType<typeof read> =>
+    read(entry).catch((error) => {
       if (!isZooKeeperError(error, 'NO_AUTH')) throw error;
-      unreadable.push(path);
+      unreadable.push(entry.path);
       return { children: [] };
     });
 
-  for (let level = ['/']; level.length > 0; ) {
+  for (let level: Entry[] = [{ path: '/' }]; level.length > 0; ) {
     if (znodes.length + level.length > znodesMax) throw tooLarge(`${znodesMax} znodes`);
     const results = await inBatches(level, readIfAllowed);
     for (const { znode } of results) if (znode !== undefined) znodes.push(znode);
-    level = results.flatMap(({ children }) => children).filter((path) => top !== '/' || !isReserved(client, path));
+    level = results.flatMap(({ children }) => children).filter(({ path }) => top !== '/' || !isReserved(client, path));
   }
+  // An empty container is about to be deleted, with its counter.
+  const behind = parents.filter(({ next, children, isContainer }) => next > children && (children > 0 || !isContainer));
   return {
     format: 1,
     znodes,
     nullData: nullData.sort(),
+    ...(behind.length > 0 && { sequences: behind.map(({ path, next }) => ({ path, next })).sort(byPath) }),
+    ...(lifetimes.length > 0 && { lifetimes: lifetimes.sort(byPath) }),
+    ...(!tellsLifetimes && (await allowsTtls(client, top, options)) && { hidesTtls: true }),
     ...(ephemerals > 0 && { ephemerals }),
     ...(unreadable.length > 0 && { unreadable: unreadable.sort() }),
   };
@@ -110,9 +143,10 @@ const PIECE_LENGTH = 65_536;
  * Yields the JSON of an export in pieces, so that its text is never in memory as a whole. Each
  * znode has a line of its own, so that two exports can be compared.
  */
-export function* exportText({ nullData = [], znodes, ...rest }: Subtree): Generator<string> {
+export function* exportText({ nullData = [], sequences, lifetimes, znodes, ...rest }: Subtree): Generator<string> {
   let piece = JSON.stringify(rest).slice(0, -1);
-  for (const [name, list] of Object.entries({ nullData, znodes })) {
+  for (const [name, list] of Object.entries({ nullData, sequences, lifetimes, znodes })) {
+    if (list === undefined) continue;
     piece += `,"${name}":[`;
     for (const [index, item] of list.entries()) {
       piece += `${index === 0 ? '' : ','}\n${JSON.stringify(item)}`;
@@ -125,9 +159,8 @@ export function* exportText({ nullData = [], znodes, ...rest }: Subtree): Genera
   yield `${piece}}\n`;
 }
 
-/** Returns the path of a znode of a subtree in the whole tree. */
-export function below(top: string, path: string): string {
-  return path === '/' ? top : joinPath(top, path.slice(1));
+function byPath(one: { readonly path: string }, other: { readonly path: string }): number {
+  return one.path < other.path ? -1 : 1;
 }
 
 function dataFields(data: Uint8Array | null): Pick<ExportedZnode, 'text' | 'base64'> {

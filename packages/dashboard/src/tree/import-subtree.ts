@@ -2,11 +2,14 @@
  * Writes an exported subtree. It checks the whole file and rehearses its writes before it
  * makes any. It deletes nothing, so it can be repeated after a failure.
  */
-import { type Client, unless } from '@quorate/client/internal';
+
+import { type Client, inBatches, unless } from '@quorate/client/internal';
 import { parentOf } from '@quorate/protocol';
+import { childrenEver } from '@quorate/protocol/internal';
 import type { Imported } from '../answers.js';
 import { ApiError, badRequest } from '../api-error.js';
 import { Rehearsal, type Write } from './rehearsal.js';
+import { checkSteps, raiseSequence, type Sequence } from './sequences.js';
 import { type ImportedZnode, SubtreeFile } from './subtree-file.js';
 import { isMasked, isReserved, withPartialResult, writeData } from './znodes.js';
 
@@ -24,6 +27,8 @@ interface Plan {
   readonly creates: number[];
   /** The versions of the znodes that have other data. */
   readonly changes: Map<number, number>;
+  /** The counters that are behind. Children that the import creates are not subtracted. */
+  readonly behind: (Sequence & { readonly steps: number })[];
   unchanged: number;
 }
 
@@ -32,7 +37,7 @@ export async function importSubtree(client: Client, top: string, subtree: unknow
   const { znodesMax, overwrite, dryRun, signal } = options;
   const file = new SubtreeFile(top, subtree, znodesMax);
   await file.check(client.clock);
-  const { creates, changes, unchanged } = await compare(client, file, new Rehearsal(client, top, { signal }), signal);
+  const { creates, changes, behind, unchanged } = await compare(client, file, new Rehearsal(client, top, { signal }), signal);
   const counts = { created: creates.length, changed: changes.size, unchanged };
   if (dryRun) return counts;
   const [first] = changes.keys();
@@ -41,8 +46,8 @@ export async function importSubtree(client: Client, top: string, subtree: unknow
       'CONFLICT',
       `${changes.size} znodes have other data, first ${file.znodeAt(first).path}: nothing was imported. Allow overwrite`,
     );
-  const create = ({ path, data, acl }: ImportedZnode): Promise<unknown> =>
-    data === null ? client.createNull(path, { acl, signal }) : client.create(path, data, { acl, signal });
+  const create = ({ path, data, acl, lifetime }: ImportedZnode): Promise<unknown> =>
+    data === null ? client.createNull(path, { acl, ...lifetime, signal }) : client.create(path, data, { acl, ...lifetime, signal });
   const change = ({ index, path, data }: ImportedZnode): Promise<unknown> =>
     writeData(client, path, data, { version: changes.get(index), signal });
   try {
@@ -50,6 +55,7 @@ export async function importSubtree(client: Client, top: string, subtree: unknow
     // The requests of a session are applied in order, so a child may follow its parent at once.
     for (const batch of file.batches(creates)) await Promise.all(batch.map(create));
     for (const batch of file.batches(changes.keys())) await Promise.all(batch.map(change));
+    await inBatches(behind, (sequence) => raiseSequence(client, sequence, { signal }));
   } catch (error) {
     throw withPartialResult(error, 'A part may be imported already: remove the cause, and import again');
   }
@@ -57,12 +63,13 @@ export async function importSubtree(client: Client, top: string, subtree: unknow
 }
 
 async function compare(client: Client, file: SubtreeFile, rehearsal: Rehearsal, signal: AbortSignal | undefined): Promise<Plan> {
-  const plan: Plan = { creates: [], changes: new Map(), unchanged: 0 };
+  const plan: Plan = { creates: [], changes: new Map(), behind: [], unchanged: 0 };
   for (const batch of file.batches()) {
     const reserved = batch.find(({ path }) => isReserved(client, path));
     if (reserved !== undefined) throw badRequest(`${reserved.path} belongs to the servers: import to another path`);
     const present = await Promise.all(batch.map(({ path }) => unless('NO_NODE', client.getDataOrNull(path, { signal }))));
     const writes: Write[] = [];
+    const raises: Write[] = [];
     for (const [at, znode] of batch.entries()) {
       const found = present[at];
       if (found === undefined && znode.acl?.some(isMasked))
@@ -71,9 +78,15 @@ async function compare(client: Client, file: SubtreeFile, rehearsal: Rehearsal, 
       else if (hasData(znode, found.data)) plan.unchanged++;
       else plan.changes.set(znode.index, found.stat.version);
       if (found === undefined || plan.changes.has(znode.index)) writes.push({ ...znode, stat: found?.stat });
+      const steps = znode.next - (found === undefined ? 0 : childrenEver(found.stat));
+      if (steps <= 0) continue;
+      plan.behind.push({ path: znode.path, next: znode.next, steps });
+      raises.push({ ...znode, stat: found?.stat });
     }
     await rehearsal.add(writes);
+    await Promise.all(raises.map((znode) => rehearsal.raise(znode)));
   }
+  checkSteps(plan.behind);
   await rehearsal.end();
   return plan;
 }

@@ -7,12 +7,13 @@ import { type CallOptions, type Client, isMultiError, type MultiError, type Oper
 import { type Acl, type ErrorName, isZooKeeperError, joinPath, OPEN_ACL_UNSAFE, parentOf, type Stat } from '@quorate/protocol/internal';
 import { ApiError } from '../api-error.js';
 import { QuotaTally } from './quota-tally.js';
+import { DROP_SEQUENCE, stepAt } from './sequences.js';
 import { shortKey } from './short-key.js';
 import type { ImportedZnode } from './subtree-file.js';
 import { withPartialResult } from './znodes.js';
 
 /** Two contradictory version checks. They end each multi, so that it never commits. */
-const FAILING_CHECKS: readonly Operation[] = [0, 1].map((version) => ({ op: 'check', path: '/', version }));
+export const FAILING_CHECKS: readonly Operation[] = [0, 1].map((version) => ({ op: 'check', path: '/', version }));
 
 /** An offset to a znode's version, so large that the version check is sure to fail. */
 const VERSION_OFFSET = 2 ** 30;
@@ -23,9 +24,10 @@ const ADVICE: Partial<Record<ErrorName, string>> = {
   NO_CHILDREN_FOR_EPHEMERALS: 'its parent is an ephemeral, so import to another path',
   NO_NODE: 'create the parent of the chroot, or try again',
   QUOTA_EXCEEDED: 'raise the quota',
+  UNIMPLEMENTED: 'it has a TTL, so start the servers with zookeeper.extendedTypesEnabled=true',
 };
 
-export interface Write extends Pick<ImportedZnode, 'path' | 'data' | 'acl'> {
+export interface Write extends Pick<ImportedZnode, 'path' | 'data' | 'acl'>, Partial<Pick<ImportedZnode, 'lifetime'>> {
   /** The Stat of a znode whose data is replaced; undefined for a new znode. */
   readonly stat?: Stat | undefined;
 }
@@ -40,6 +42,7 @@ export class Rehearsal {
   readonly #parents = new Map<string, Promise<boolean>>();
   /** The first new path. Its parent exists, so every ACL is tried there. */
   #freePath: string | undefined;
+  #ttlTrial: Promise<boolean> | undefined;
   #largest: { readonly write: Write; readonly bytes: number } | undefined;
 
   constructor(client: Client, top: string, options: CallOptions) {
@@ -55,6 +58,16 @@ export class Rehearsal {
     if (first === undefined) return;
     if (this.#largest === undefined) await this.#begin(first.path === this.#top && first.stat === undefined);
     await Promise.all(writes.map((write) => this.#try(write)));
+  }
+
+  /** Tries to raise the counter of a znode, after its write. @throws ApiError if that would fail. */
+  async raise({ path, acl, stat }: Write): Promise<void> {
+    const parent = stat === undefined ? (this.#freePath as string) : path;
+    const setUp: Operation = stat === undefined ? { op: 'create', path: parent, acl } : { op: 'check', path };
+    const attempt = (): Promise<boolean> => this.#ask(path, setUp, ...stepAt(parent));
+    if (await (stat === undefined ? cached(this.#acls, `raise ${JSON.stringify(acl)}`, attempt) : attempt())) return;
+    const fact = `the sequential numbers below ${path} would go back, unless this client may create and delete children there`;
+    throw new ApiError('FORBIDDEN', `${fact}. Nothing was imported. ${DROP_SEQUENCE}. Otherwise log in`);
   }
 
   /** Checks what depends on all writes. @throws ApiError if one would fail. */
@@ -88,7 +101,7 @@ export class Rehearsal {
   }
 
   async #try(write: Write): Promise<void> {
-    const { path, data, acl, stat } = write;
+    const { path, data, acl, stat, lifetime } = write;
     const bytes = Buffer.byteLength(path) + payloadBytes(write);
     if (bytes > (this.#largest?.bytes ?? 0)) this.#largest = { write, bytes };
     this.#quotas.add(path, data?.length ?? 0, stat?.dataLength);
@@ -101,7 +114,8 @@ export class Rehearsal {
       this.#ask(path, { op: 'create', path: free, acl }, { op: 'create', path: joinPath(free, 'child') }),
     );
     this.#parents.set(shortKey(path), mayHaveChildren);
-    const [isAllowed] = await Promise.all([mayCreate, mayHaveChildren]);
+    if (lifetime?.ttlMs !== undefined) this.#ttlTrial ??= this.#ask(path, { op: 'create', path: free, ...lifetime });
+    const [isAllowed] = await Promise.all([mayCreate, mayHaveChildren, this.#ttlTrial]);
     if (isAllowed) return;
     const fact = `the "acl" of ${parent} does not let this client create ${path}`;
     throw new ApiError('FORBIDDEN', `${fact}. Nothing was imported: log in, or add the permission c there`);

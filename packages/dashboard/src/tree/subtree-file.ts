@@ -1,11 +1,11 @@
 /** The znodes of an import. Their data are decoded anew for each pass, a few at a time. */
-import { asStored } from '@quorate/client/internal';
+import { asStored, type CreateOptions } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
-import { type Acl, FRAME_BYTES_MAX, parentOf, pathFault, permissionsOf } from '@quorate/protocol/internal';
+import { type Acl, CreateMode, FRAME_BYTES_MAX, isTtl, parentOf, pathFault, permissionsOf } from '@quorate/protocol/internal';
 import { ApiError, badRequest } from '../api-error.js';
-import { below } from './export-subtree.js';
+import { mayBeBound, refuseBound } from './bound-znodes.js';
 import { shortKey } from './short-key.js';
-import { bytesIn } from './znodes.js';
+import { below, bytesIn } from './znodes.js';
 
 /** The number of znodes, and their size, at which a batch is full. */
 const BATCH_ZNODES_MAX = 32;
@@ -22,21 +22,38 @@ export interface ImportedZnode {
   /** False if the file does not tell null from empty data, so that either will do. */
   readonly isExact: boolean;
   readonly acl: readonly Acl[] | undefined;
+  /** The options of `create` for a container or a znode with a TTL. */
+  readonly lifetime: Pick<CreateOptions, 'mode' | 'ttlMs'> | undefined;
+  /** The next sequential number of its children; 0 if the file gives none. */
+  readonly next: number;
 }
 
 export class SubtreeFile {
   readonly #top: string;
   readonly #znodes: readonly unknown[];
+  readonly #sequences: readonly unknown[];
+  readonly #lifetimes: readonly unknown[];
   readonly #nullData: readonly unknown[] | undefined;
   /** The positions of the znodes that `nullData` lists, once the file is checked. */
   readonly #nulls = new Set<number | undefined>();
+  /** The entries of `sequences` and `lifetimes` by position, once the file is checked. */
+  readonly #nextAt = new Map<number | undefined, number>();
+  readonly #lifetimeAt = new Map<number | undefined, ImportedZnode['lifetime']>();
 
   constructor(top: string, subtree: unknown, znodesMax: number) {
-    const { format, znodes, nullData } = Object(subtree) as Record<string, unknown>;
+    const { format, znodes, nullData, sequences = [], lifetimes = [], hidesTtls } = Object(subtree) as Record<string, unknown>;
     if (format !== 1 || !Array.isArray(znodes))
       throw badRequest('the subtree must be an export in format 1, like {"format": 1, "znodes": [{"path": "/", "text": "blue"}]}');
     if (znodes.length > znodesMax) throw new ApiError('TOO_LARGE', `the subtree has more than ${znodesMax} znodes: import it in parts`);
     if (nullData !== undefined && !Array.isArray(nullData)) throw badNullData();
+    if (!Array.isArray(sequences)) throw badSequences();
+    if (!Array.isArray(lifetimes)) throw badLifetimes();
+    if (hidesTtls)
+      throw badRequest(
+        'the servers of this export allow a TTL, and do not tell which znodes have one, so those would never expire. Nothing was imported: list them under "lifetimes", like {"path": "/a", "ttlMs": 60000}, or make sure that there are none. Then remove "hidesTtls" from the file',
+      );
+    this.#sequences = sequences;
+    this.#lifetimes = lifetimes;
     this.#top = top;
     this.#znodes = znodes;
     this.#nullData = nullData;
@@ -46,6 +63,7 @@ export class SubtreeFile {
   async check(clock: Clock): Promise<void> {
     const letOthersRun = (): Promise<void> => new Promise((resolve) => clock.defer(resolve));
     const positions = new Map<string, number>();
+    const suspects: number[] = [];
     for (const batch of this.batches()) {
       for (const { index, pathInFile: path } of batch) {
         const key = shortKey(path);
@@ -53,14 +71,28 @@ export class SubtreeFile {
         if (path !== '/' && !positions.has(shortKey(parentOf(path))))
           throw badRequest(`znodes[${index}] is ${path}, so ${parentOf(path)} must come before it`);
         positions.set(key, index);
+        if (mayBeBound(path)) suspects.push(index);
       }
       await letOthersRun();
     }
-    for (const [index, path] of this.#nullData?.entries() ?? []) {
-      if (typeof path !== 'string') throw badNullData();
-      this.#nulls.add(positions.get(shortKey(path)));
-      if (index % BATCH_ZNODES_MAX === 0) await letOthersRun();
-    }
+    const forEach = async <T>(list: readonly T[], take: (item: T) => void): Promise<void> => {
+      for (const [index, item] of list.entries()) {
+        take(item);
+        if (index % BATCH_ZNODES_MAX === 0) await letOthersRun();
+      }
+    };
+    const positionOf = (path: unknown, refusal: () => ApiError): number | undefined => {
+      if (typeof path !== 'string') throw refusal();
+      return positions.get(shortKey(path));
+    };
+    await forEach(this.#nullData ?? [], (path) => this.#nulls.add(positionOf(path, badNullData)));
+    await forEach(this.#sequences, (item) => this.#nextAt.set(positionOf(fieldsOf(item).path, badSequences), nextIn(item)));
+    await forEach(this.#lifetimes, (item) => this.#lifetimeAt.set(positionOf(fieldsOf(item).path, badLifetimes), lifetimeIn(item)));
+    const find = (path: string): ImportedZnode | undefined => {
+      const index = positions.get(shortKey(path));
+      return index === undefined ? undefined : this.znodeAt(index);
+    };
+    await forEach(suspects, (index) => refuseBound(this.znodeAt(index), find));
   }
 
   /** Yields the znodes at these positions; all when absent. */
@@ -95,12 +127,35 @@ export class SubtreeFile {
       data: isNull ? null : data,
       isExact: this.#nullData !== undefined,
       acl: acl === undefined ? undefined : asStored(parseAcl(acl, where)),
+      lifetime: this.#lifetimeAt.get(index),
+      next: this.#nextAt.get(index) ?? 0,
     };
   }
 }
 
 function badNullData(): ApiError {
   return badRequest('"nullData" must be a list of paths, like ["/", "/a"]');
+}
+
+function nextIn(sequence: unknown): number {
+  const { next } = fieldsOf(sequence);
+  if (typeof next !== 'number' || !Number.isInteger(next) || next < 0) throw badSequences();
+  return next;
+}
+
+function badSequences(): ApiError {
+  return badRequest('"sequences" must be a list like [{"path": "/a", "next": 10}]');
+}
+
+function lifetimeIn(lifetime: unknown): ImportedZnode['lifetime'] {
+  const { isContainer, ttlMs } = fieldsOf(lifetime);
+  if (isContainer === true && ttlMs === undefined) return { mode: CreateMode.CONTAINER };
+  if (isContainer !== undefined || typeof ttlMs !== 'number' || !isTtl(ttlMs)) throw badLifetimes();
+  return { mode: CreateMode.PERSISTENT_WITH_TTL, ttlMs };
+}
+
+function badLifetimes(): ApiError {
+  return badRequest('"lifetimes" must be a list like [{"path": "/a", "ttlMs": 60000}, {"path": "/b", "isContainer": true}]');
 }
 
 /** Returns no fields for a string, which would have one for each character. */

@@ -1,6 +1,6 @@
 /** Reads, changes and deletes znodes, and converts them to the shapes of the API. */
 import type { Client, VersionOptions } from '@quorate/client/internal';
-import { type Acl, formatSessionId, formatZxid, isWellFormed, permissionLetters, type Stat } from '@quorate/protocol/internal';
+import { type Acl, formatSessionId, formatZxid, isWellFormed, joinPath, permissionLetters, type Stat } from '@quorate/protocol/internal';
 import { maskDigests } from '@quorate/server/internal';
 import type { AclEntry, Znode, ZnodeStat } from '../answers.js';
 import { ApiError, badRequest } from '../api-error.js';
@@ -18,6 +18,11 @@ export async function readZnode({ client, options }: Reader, path: string, known
 /** Replaces the data of a znode, if it has this version. */
 export function writeData(client: Client, path: string, data: Uint8Array | null, options: VersionOptions): Promise<Stat> {
   return data === null ? client.setNull(path, options) : client.setData(path, data, options);
+}
+
+/** Returns the path of a znode of a subtree in the whole tree. */
+export function below(top: string, path: string): string {
+  return path === '/' ? top : joinPath(top, path.slice(1));
 }
 
 /** Returns the number of znodes at and below a path. */

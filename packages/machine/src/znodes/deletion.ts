@@ -10,10 +10,10 @@
  * slip of the hand, and stops the replica.
  */
 import { type Client, isMultiError, type MultiError, type Operation, pathBatches, unless } from '@quorate/client/internal';
-import { baseNameOf, joinPath } from '@quorate/protocol/internal';
+import { baseNameOf, childrenEver, joinPath } from '@quorate/protocol/internal';
 import { onOneConnection } from '@quorate/recipes/internal';
 import { isMachineError, MachineError } from '../core/machine-error.js';
-import { entriesOf, type Head, type Position, pieceNamed, ZnodeLayout } from '../core/znode-layout.js';
+import { type Head, type Position, pieceNamed, ZnodeLayout } from '../core/znode-layout.js';
 import { type Access, childrenOf, DELETES_MAX, headOf, type Route } from './requests.js';
 
 /** Hears that this replica has completed a deletion, with the path of a znode that had gone. */
@@ -168,8 +168,8 @@ async function lostEntry(route: Route, id: string, { segment, entry }: Position)
   const path = layout.segment(id, segment);
   const stat = await client.exists(path, once);
   if (stat === undefined) return path;
-  if (entriesOf(stat) === stat.numChildren) return undefined;
-  const needed = Array.from({ length: entriesOf(stat) - entry }, (_, at) => layout.entry(id, { segment, entry: entry + at }));
+  if (childrenEver(stat) === stat.numChildren) return undefined;
+  const needed = Array.from({ length: childrenEver(stat) - entry }, (_, at) => layout.entry(id, { segment, entry: entry + at }));
   return firstLost(needed, await childrenOf(route, path));
 }
 

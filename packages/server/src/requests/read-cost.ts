@@ -1,6 +1,8 @@
 /** Estimates the work of a read before it is done, as the bytes that it has to look at. */
+
 import { OpCode, type Request } from '@quorate/protocol';
 import type { DataTree } from '@quorate/tree';
+import { LIFETIME_PATH } from './virtual-znodes.js';
 
 /** The work of an entry of a list, apart from its text. */
 const ENTRY_BYTES = 32;
@@ -16,8 +18,8 @@ export function readCost(tree: DataTree, request: Request): number {
   if (request.type === OpCode.getData) {
     const node = tree.find(request.path);
     if (node !== undefined) return tree.dataLength(node);
-    // A virtual znode describes the whole server.
-    return request.path.startsWith('/zookeeper/') ? READ_COST_MAX : 0;
+    // Any other virtual znode describes the whole server.
+    return request.path.startsWith('/zookeeper/') && !request.path.startsWith(LIFETIME_PATH) ? READ_COST_MAX : 0;
   }
   if (request.type === OpCode.getChildren || request.type === OpCode.getChildren2 || request.type === OpCode.getChildrenPage) {
     const node = tree.find(request.path);

@@ -2,7 +2,18 @@
  * The virtual znodes below `/zookeeper/quorate` (docs/decisions/virtual-znodes.md). They are in no
  * tree and no list of children, and a real znode at the same path hides them.
  */
-import { ErrorCode, encodeUtf8, type Id, NO_ZXID, OpCode, Permission, type Request } from '@quorate/protocol/internal';
+import {
+  CONTAINER_OWNER,
+  ErrorCode,
+  encodeUtf8,
+  type Id,
+  NO_ZXID,
+  OpCode,
+  Permission,
+  type Request,
+  type Stat,
+  ttlOf,
+} from '@quorate/protocol/internal';
 import type { DataTree } from '@quorate/tree';
 import { permits } from '../access/acl.js';
 import { type AdminPolicy, adminRank } from '../access/admin-rank.js';
@@ -13,11 +24,15 @@ import type { LocalAnswer } from './reads.js';
 export const STATUS_PATH = '/zookeeper/quorate/status';
 export const HISTORY_PATH = '/zookeeper/quorate/history';
 export const SESSIONS_PATH = '/zookeeper/quorate/sessions';
+/** Followed by the path of a znode, it tells how long that lasts. A Stat does not. */
+export const LIFETIME_PATH = '/zookeeper/quorate/lifetime';
 /** The znode whose deletion makes the leader hand over. */
 export const LEADER_PATH = '/zookeeper/quorate/leader';
 
 /** Tells the leader that the client's server allows it a hand-over. It matches no ACL. */
 const ALLOWED_ID: Id = { scheme: 'local', id: '' };
+
+const FORBIDDEN: LocalAnswer = { err: ErrorCode.NO_AUTH, response: undefined };
 
 /** The sources of the data, which become JSON. */
 export interface Reports {
@@ -25,6 +40,12 @@ export interface Reports {
   status(namesSessions: boolean): object;
   history(): object;
   sessions(reader: AuthIds): object;
+}
+
+/** The JSON of `LIFETIME_PATH`. It is empty for any other kind of znode, and for a missing one. */
+export interface Lifetime {
+  readonly isContainer?: true | undefined;
+  readonly ttlMs?: number | undefined;
 }
 
 /** Returns the answer to a getData of a virtual znode; undefined for any other request. */
@@ -36,20 +57,30 @@ export function readVirtual(
   request: Request,
 ): LocalAnswer | undefined {
   if (request.type !== OpCode.getData) return undefined;
-  const { type, path } = request;
-  if (path !== STATUS_PATH && path !== HISTORY_PATH && path !== SESSIONS_PATH) return undefined;
+  const { path } = request;
   const parent = tree.find('/zookeeper');
   if (parent === undefined) return undefined;
   const { authIds } = pending;
+  if (path === LIFETIME_PATH || path.startsWith(`${LIFETIME_PATH}/`)) {
+    const node = tree.find(path.slice(LIFETIME_PATH.length) || '/');
+    if (node !== undefined && !permits(tree.acl(node), Permission.READ, authIds)) return FORBIDDEN;
+    return answerWith(lifetimeOf(node === undefined ? 0n : tree.persistedOwner(node)), tree.stat(parent));
+  }
+  if (path !== STATUS_PATH && path !== HISTORY_PATH && path !== SESSIONS_PATH) return undefined;
   const isAdmin = isAdministrator(tree, policy, pending);
-  const mayRead = permits(tree.acl(parent), Permission.READ, authIds) && (path !== SESSIONS_PATH || isAdmin);
-  if (!mayRead) return { err: ErrorCode.NO_AUTH, response: undefined };
+  if (!permits(tree.acl(parent), Permission.READ, authIds) || (path === SESSIONS_PATH && !isAdmin)) return FORBIDDEN;
   const report = path === STATUS_PATH ? reports.status(isAdmin) : path === HISTORY_PATH ? reports.history() : reports.sessions(authIds);
+  return answerWith(report, tree.stat(parent));
+}
+
+function lifetimeOf(owner: bigint): Lifetime {
+  return owner === CONTAINER_OWNER ? { isContainer: true } : { ttlMs: ttlOf(owner) };
+}
+
+function answerWith(report: object, parent: Stat): LocalAnswer {
   const data = encodeUtf8(JSON.stringify(report));
-  return {
-    err: ErrorCode.OK,
-    response: { type, data, stat: { ...tree.stat(parent), czxid: NO_ZXID, numChildren: 0, dataLength: data.length } },
-  };
+  const stat = { ...parent, czxid: NO_ZXID, numChildren: 0, dataLength: data.length };
+  return { err: ErrorCode.OK, response: { type: OpCode.getData, data, stat } };
 }
 
 export function isHandOver(request: Request): boolean {

@@ -1,0 +1,51 @@
+/**
+ * Carries the counters of sequential names into a copy. A counter is the number of children that
+ * were ever created, and no request sets it. So an import creates and deletes a child repeatedly.
+ */
+
+import { type CallOptions, type Client, type Operation, unless } from '@quorate/client/internal';
+import { joinPath } from '@quorate/protocol';
+import { childrenEver } from '@quorate/protocol/internal';
+import { ApiError } from '../api-error.js';
+
+/** The most steps of one import, which take about a minute. */
+export const SEQUENCE_STEPS_MAX = 2_000_000;
+
+/** The size of the steps in one multi, and that of a step without its paths. */
+const MULTI_BYTES = 128 * 1024;
+const STEP_BYTES = 80;
+
+export const DROP_SEQUENCE = 'If nothing relies on these numbers, as with a lock, remove that line from "sequences"';
+
+export interface Sequence {
+  readonly path: string;
+  readonly next: number;
+}
+
+/** Returns the operations that raise the counter of a znode by one. */
+export function stepAt(path: string): Operation[] {
+  const child = joinPath(path, 'quorate-import');
+  return [
+    { op: 'create', path: child },
+    { op: 'delete', path: child },
+  ];
+}
+
+/** @throws ApiError TOO_LARGE if the counters are too far behind. */
+export function checkSteps(behind: readonly { readonly path: string; readonly steps: number }[]): void {
+  if (behind.reduce((sum, { steps }) => sum + steps, 0) <= SEQUENCE_STEPS_MAX) return;
+  const { path, steps } = behind.reduce((most, each) => (each.steps > most.steps ? each : most));
+  const fact = `the sequential numbers below ${path} would go back by ${steps}, and an import makes up for at most ${SEQUENCE_STEPS_MAX} in all`;
+  throw new ApiError('TOO_LARGE', `${fact}. Nothing was imported. ${DROP_SEQUENCE}. Otherwise move the data by a backup`);
+}
+
+export async function raiseSequence(client: Client, { path, next }: Sequence, options: CallOptions): Promise<void> {
+  const step = stepAt(path);
+  const stepsMax = Math.ceil(MULTI_BYTES / (STEP_BYTES + 2 * Buffer.byteLength(client.chroot + path)));
+  const stat = await client.exists(path, options);
+  for (let left = stat === undefined ? 0 : next - childrenEver(stat); left > 0; left -= stepsMax) {
+    const steps = Array.from({ length: Math.min(left, stepsMax) }, () => step).flat();
+    // An empty znode with a TTL may expire meanwhile.
+    if ((await unless('NO_NODE', client.multi(steps, options))) === undefined) return;
+  }
+}

@@ -63,7 +63,6 @@ export { detachedImage, recordedConfigs } from './server/store/recorded-config.j
 export { ServerStore } from './server/store/server-store.js';
 export { startThread } from './start-thread.js';
 export { type Backup, backupBytesOf, readBackup, restoredName, writeBackup } from './store/backup-file.js';
-export { buildFolderWarning } from './store/build-folder.js';
 export { CommitNote } from './store/commit-note.js';
 export { move, removeFolder } from './store/directory-entries.js';
 export { hasReachableHolder, isLocked, UnreachableHolderError } from './store/directory-lock.js';

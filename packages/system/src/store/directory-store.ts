@@ -8,7 +8,7 @@ import type { Storage } from '@quorate/server';
 import type { DamageLog } from '../logging/damage-log.js';
 import { type Logger, warnAloud } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
-import { buildFolderWarning } from './build-folder.js';
+import { checkBuildFolder } from './build-folder.js';
 import { CommitNote } from './commit-note.js';
 import { DiskCalls } from './disk-calls.js';
 import { FileDisk } from './file-disk.js';
@@ -43,7 +43,7 @@ export function openDirectoryStore(
   log: Logger,
   { damageLog, meter, onSkipped, intervalBytesMin, ownsLoop, lostWritesDir = dataDir, roomWaitMs = ROOM_WAIT_MS }: DirectoryStoreOptions,
 ): DirectoryStore {
-  const warning = buildFolderWarning(dataDir);
+  const warning = checkBuildFolder(dataDir);
   if (warning !== undefined) warnAloud(log, { sid, dataDir }, warning);
   closeToOthers(dataDir, log);
   const disk = FileDisk.open(dataDir, { ownsLoop });

@@ -7,6 +7,7 @@ import { dirname } from 'node:path';
 import type { DiskError } from '@quorate/ports';
 import { checkPermissions } from '../permissions.js';
 import { anchorOf, fileIdOf, isSameFile, system } from '../system.js';
+import { checkBuildFolder } from './build-folder.js';
 import { type DirectoryLock, lockDirectory } from './directory-lock.js';
 import { DiskCalls } from './disk-calls.js';
 import { diskError, tampered } from './disk-errors.js';
@@ -45,6 +46,7 @@ export class LockedDirectory {
   static async open(path: string): Promise<LockedDirectory> {
     const isLong = Buffer.byteLength(path) > SOCKET_DIRECTORY_BYTES_MAX;
     checkPermissions(path);
+    checkBuildFolder(path);
     let descriptor: number | undefined;
     try {
       makeDirectory(path);

@@ -59,18 +59,18 @@ export function testRuntime(name: keyof typeof RUNTIMES, version: string): void 
   });
   test('two processes share file:, and close it without a warning', async () => tryFile(await installed()));
   test('a guest of file: goes on at once if it writes to a host that was killed', async () => tryKilledHost(await installed()));
-  test.runIf(IS_LINUX)('a living holder keeps its lock, and a killed one loses it at once', async () => {
+  test.runIf(IS_LINUX)('a living holder keeps its lock, and a killed one loses it', async () => {
     const { holder, ask } = await lockedOnNode(await installed());
     expect(await ask(QUEUE_LENGTH - 1)).toBe('result LOCKED\n');
     holder.child.kill('SIGKILL');
     expect((await holder.stop()).printed).toBe('result taken\n');
-    expect(await ask(1)).toBe('result taken\n');
+    expect(await ask(1)).toMatch(/result taken\n$/);
   });
-  test.runIf(IS_LINUX)('a frozen holder whose queue is full keeps its lock, except before Bun 1.5', async () => {
+  test.runIf(IS_LINUX)('a frozen holder whose queue is full keeps its lock, or is shut out', async () => {
     const { holder, ask } = await lockedOnNode(await installed());
     holder.child.kill('SIGSTOP');
     const isOldBun = name === 'Bun' && /^1\.[34]\./.test(version);
-    expect(await ask(2 * QUEUE_LENGTH)).toBe(isOldBun ? 'result taken\n' : 'result LOCKED\n');
+    expect(await ask(2 * QUEUE_LENGTH)).toMatch(isOldBun ? /Quorate takes over .*result taken\n$/s : /^result LOCKED\n$/);
   });
   test('a machine keeps a string with half of a surrogate pair', async () => {
     const { project, runtime } = await installed();

@@ -5,7 +5,7 @@ import { isLockName, lockOf, noteName, parseNote } from '../src/store/lock/lock-
 import { needsNote, type OwnView, verdictOf } from '../src/store/lock/verdict.ts';
 
 /** The disk belongs to kernel 0, as its mount 0. Every other mount passes calls on to that one. */
-const place = fc.record({ kernel: fc.nat(1), mount: fc.nat(1), container: fc.nat(1) });
+const place = fc.record({ kernel: fc.nat(1), mount: fc.nat(1), blursRefusals: fc.boolean(), container: fc.nat(1) });
 
 const worlds = fc.record({
   holder: place,
@@ -18,20 +18,27 @@ const worlds = fc.record({
 });
 type World = typeof worlds extends fc.Arbitrary<infer Value> ? Value : never;
 
-function viewAt({ kernel, mount, container }: World['holder'], macos: number): OwnView {
+function viewAt({ kernel, mount, container, blursRefusals }: World['holder'], macos: number): OwnView {
   const pids = `${kernel}.${kernel === macos ? 0 : container}`;
-  return { mount: `${kernel}.${mount}`, folder: 'a', pids, isDirect: kernel === 0 && mount === 0, refusesWhenBusy: kernel === macos };
+  return {
+    mount: `${kernel}.${mount}`,
+    folder: 'a',
+    pids,
+    isDirect: kernel === 0 && mount === 0,
+    refusesWhenBusy: kernel === macos,
+    blursRefusals,
+  };
 }
 
 function play({ fate, isPidTaken, hidesSockets, macos, ...places }: World) {
   const [holder, asker] = [viewAt(places.holder, macos), viewAt(places.asker, macos)];
   const lives = fate === 'runs' || fate === 'has a full queue';
   const isSameSide = holder.mount === asker.mount;
-  const accepts = lives && isSameSide && !(fate === 'has a full queue' && holder.refusesWhenBusy);
+  const accepts = lives && isSameSide && !(fate === 'has a full queue' && (holder.refusesWhenBusy || asker.blursRefusals));
   const failure = hidesSockets && !isSameSide && !holder.isDirect ? 'missing' : 'refused';
   const pidExists = isPidTaken || (holder.pids === asker.pids && fate !== 'was killed');
   const verdict = verdictOf(accepts ? 'accepted' : failure, needsNote(holder) ? [{ ...holder, pidExists }] : [], asker);
-  return { verdict, lives, isSameSide, mayBeBusy: asker.refusesWhenBusy && pidExists };
+  return { verdict, lives, isSameSide, mayBeBusy: asker.blursRefusals || (asker.refusesWhenBusy && pidExists) };
 }
 
 test('a living holder is never dead, and a dead one is never alive', () => {
@@ -50,11 +57,17 @@ test('nobody waits for a dead holder of the same side, unless its socket may onl
   fc.assert(property, { numRuns: 5_000 });
 });
 
-const OWN: OwnView = { mount: 'a', folder: 'b', pids: 'c', isDirect: true, refusesWhenBusy: true };
+const OWN: OwnView = { mount: 'a', folder: 'b', pids: 'c', isDirect: true, refusesWhenBusy: true, blursRefusals: false };
 
 test('nobody waits for a process that is gone, or for the holder of the original of a copy', () => {
   expect(verdictOf('refused', [{ ...OWN, mount: 'other', pidExists: false }], OWN)).toBe('dead');
   expect(verdictOf('refused', [{ ...OWN, folder: 'other', pidExists: true }], OWN)).toBe('dead');
+});
+
+test('a runtime that blurs refusals does not wait for a process of its own kind that is gone', () => {
+  const own = { ...OWN, refusesWhenBusy: false, blursRefusals: true };
+  expect(needsNote(own)).toBe(true);
+  expect(verdictOf('refused', [{ ...own, pidExists: false }], own)).toBe('dead');
 });
 
 test('the name of a note has all of it, and is no socket to release 0.3.0', () => {

@@ -22,6 +22,9 @@ const DIRECT_TYPES = {
 /** Their names in the table of mounts. */
 const DIRECT_NAMES = [...Object.keys(DIRECT_TYPES), 'rootfs', 'devtmpfs'];
 
+/** These versions report a full queue, or a lack of descriptors, as they do a dead listener. */
+const BLURRING_BUN = /^1\.[0-4]\./;
+
 const DIGEST_LENGTH = 12;
 
 /** @throws any error of the file system. */
@@ -38,6 +41,7 @@ export function viewOf(directory: string): OwnView {
     pids: digestOf(`${kernel} ${container}`),
     isDirect: ignoringErrors(() => isDirect(directory, dev)) ?? false,
     refusesWhenBusy,
+    blursRefusals: BLURRING_BUN.test(process.versions.bun ?? ''),
   };
 }
 

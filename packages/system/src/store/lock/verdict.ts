@@ -20,6 +20,8 @@ export interface OwnView extends View {
   readonly isDirect: boolean;
   /** True if a socket whose queue is full refuses a connection, as on macOS. */
   readonly refusesWhenBusy: boolean;
+  /** True if the runtime reports a refusal also for other failures, so that it proves nothing. */
+  readonly blursRefusals: boolean;
 }
 
 export type Connection = 'accepted' | 'refused' | 'missing';
@@ -30,18 +32,18 @@ export interface NotedHolder extends View {
 }
 
 /** Returns true if a holder must leave a note. So a lock without a note was made directly. */
-export function needsNote({ isDirect, refusesWhenBusy }: OwnView): boolean {
-  return !isDirect || refusesWhenBusy;
+export function needsNote({ isDirect, refusesWhenBusy, blursRefusals }: OwnView): boolean {
+  return !isDirect || refusesWhenBusy || blursRefusals;
 }
 
 /** @param notes the notes of the lock. There are several if mounts do not even show sockets. */
 export function verdictOf(connection: Connection, notes: readonly NotedHolder[], own: OwnView): 'alive' | 'dead' | 'unknown' {
   if (connection === 'accepted') return 'alive';
-  if (notes.length === 0) return connection === 'missing' || own.isDirect ? 'dead' : 'unknown';
+  if (notes.length === 0) return connection === 'missing' || (own.isDirect && !own.blursRefusals) ? 'dead' : 'unknown';
   return notes.every((holder) => isDead(holder, own)) ? 'dead' : 'unknown';
 }
 
 function isDead({ mount, folder, pids, pidExists }: NotedHolder, own: OwnView): boolean {
   if (pids === own.pids && !pidExists) return true;
-  return mount === own.mount && !(own.refusesWhenBusy && folder === own.folder && pidExists);
+  return mount === own.mount && !own.blursRefusals && !(own.refusesWhenBusy && folder === own.folder && pidExists);
 }

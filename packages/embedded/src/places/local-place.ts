@@ -63,17 +63,20 @@ class LocalPlace implements Place {
   readonly #clients = new Set<Client>();
   readonly #cleanUps: (() => void)[] = [];
   readonly #ignoreExit: (() => void) | undefined;
+  readonly #awaitUser: PlaceOptions['awaitUser'];
+  readonly #closed = new AbortController();
   #hasTriedToConnect = false;
   #isClosing = false;
 
   constructor(
     directory: string,
-    { logger, exitTimeoutMs: timeoutMs = EXIT_TIMEOUT_MS, abortUser, minFencingToken, memoryBytes }: PlaceOptions,
+    { logger, exitTimeoutMs: timeoutMs = EXIT_TIMEOUT_MS, abortUser, awaitUser, minFencingToken, memoryBytes }: PlaceOptions,
     join: (SplitJoin & { readonly options: JoinOptions }) | undefined,
   ) {
     const [stage, log] = [newStage(), safeLogger(logger)];
     this.connector = localConnector(directory, () => this.#thread.outlook);
     this.#directory = directory;
+    this.#awaitUser = awaitUser;
     this.#join = join?.options;
     this.#suspect = diskWatch(directory, new Volume(directory));
     this.#thread = new ServerThread({
@@ -151,6 +154,7 @@ class LocalPlace implements Place {
   async close(): Promise<void> {
     this.#isClosing = true;
     if (this.#clients.size > 0) await Promise.all([...this.#clients].map((client) => closeWithin(client, SESSION_CLOSE_MS_MAX)));
+    this.#closed.abort();
     await this.#thread.close();
     this.#ignoreExit?.();
     for (const cleanUp of this.#cleanUps.splice(0)) cleanUp();
@@ -178,8 +182,16 @@ class LocalPlace implements Place {
   async #showLiveness(client: Client, logger: ClientLogger | undefined): Promise<void> {
     try {
       const socket = await openLivenessSocket(this.#directory, client.sessionId);
-      // While no host answers, a client can neither close its session nor tell that it gives up.
-      onEnd(client, () => socket.close({ keepsFile: client.isCloseUnanswered || client.state === 'EXPIRED' }));
+      onEnd(client, () => {
+        // While no host answers, a client can neither close its session nor tell that it gives up.
+        // A dead socket tells that, so it must wait for what runs under the session's locks.
+        const ended = client.state === 'EXPIRED' ? this.#awaitUser?.() : undefined;
+        if (ended === undefined) return socket.close({ keepsFile: client.isCloseUnanswered });
+        void unlessAborted(ended, { signal: this.#closed.signal }).then(
+          () => socket.close({ keepsFile: true }),
+          () => socket.close(),
+        );
+      });
     } catch (err) {
       const message = `if this process dies, its holds stay until its session expires: ${(err as Error).message}`;
       logTo(logger, 'warn', { err, directory: this.#directory }, message);

@@ -21,6 +21,8 @@ export interface PlaceOptions extends TcpConnectorOptions {
   readonly closeUser?: (() => Promise<void>) | undefined;
   /** Aborts the signals of all that the sessions hold, because the process exits. */
   readonly abortUser?: (() => void) | undefined;
+  /** Resolves when the callbacks have ended that now rely on what the sessions hold. */
+  readonly awaitUser?: (() => Promise<void>) | undefined;
 }
 
 export interface Place {

@@ -1,15 +1,16 @@
 // Unless a test says otherwise, sessions last far longer than it, so a free lock was not expired.
-import { execFileSync, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
+import { Client } from '@quorate/client';
 import { openEnsemble } from '@quorate/embedded';
 import { VirtualClock } from '@quorate/ports';
 import { CreateMode } from '@quorate/protocol';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { bundle } from '../../../../checks/harness/bundle.ts';
 import { IS_LINUX, IS_POSIX } from '../../../../checks/harness/system.ts';
 import { until } from '../../../../checks/harness/until.ts';
@@ -120,22 +121,51 @@ test.runIf(IS_LINUX)('the lock of a guest that has closed beside a frozen host i
   expect((await (await open(directory)).locks.query()).held).toEqual([]);
 });
 
-test.runIf(IS_LINUX)('a guest that has given up its session beside a frozen host frees it when the host continues', async () => {
-  const directory = newDirectory();
-  const { child } = await hold(directory);
+/** Lets the next client run on a virtual clock, and returns a step that makes it give up. */
+function impatient(host: ChildProcess): () => Promise<void> {
   const clock = new VirtualClock();
   const running = setInterval(() => clock.advance(0), 1);
+  const connect = Client.connect.bind(Client);
+  const spy = vi.spyOn(Client, 'connect').mockImplementationOnce((options) => connect({ ...options, clock }));
+  onTestFinished(() => spy.mockRestore());
   cleanUps.push(() => clearInterval(running));
+  return async () => {
+    const client: Client = await spy.mock.results[0]?.value;
+    host.kill('SIGSTOP');
+    clock.advance(3 * LONG_MS);
+    await until('the client has given up', () => client.state === 'EXPIRED');
+    host.kill('SIGCONT');
+  };
+}
+
+test.runIf(IS_LINUX)('a coordinator that gives up its session beside a frozen host frees it when its callbacks end', async () => {
+  const directory = newDirectory();
+  const { child } = await hold(directory);
+  const observer = await open(directory);
+  const isHeld = async (): Promise<boolean> => (await observer.locks.query()).held.some(({ name }) => name === 'mine');
+  const giveUp = impatient(child);
+  await using guest = await open(directory);
+  let wasHeld: boolean | undefined;
+  const work = async (): Promise<void> => {
+    await giveUp();
+    await pause(500);
+    wasHeld = await isHeld();
+  };
+  await guest.locks.request('mine', work).catch(() => {});
+  expect(wasHeld).toBe(true);
+  await until('the lock is free', async () => !(await isHeld()));
+});
+
+test.runIf(IS_LINUX)('the session that a plain client gives up gets its timeout, because its work may go on', async () => {
+  const directory = newDirectory();
+  const { child } = await hold(directory);
   await using ensemble = await openEnsemble(`file:${directory}`, { logger: QUIET });
-  const client = await ensemble.connect({ clock, sessionTimeoutMs: LONG_MS });
-  await client.create('/mine', '', { mode: CreateMode.EPHEMERAL });
-  child.kill('SIGSTOP');
-  clock.advance(3 * LONG_MS);
-  await until('the client has given up', () => client.state === 'EXPIRED');
-  child.kill('SIGCONT');
+  const giveUp = impatient(child);
+  await (await ensemble.connect({ sessionTimeoutMs: LONG_MS })).create('/mine', '', { mode: CreateMode.EPHEMERAL });
+  await giveUp();
   const next = await ensemble.connect({ sessionTimeoutMs: LONG_MS });
-  await until('its znode is gone', async () => (await next.exists('/mine')) === undefined);
-  expect((await next.getChildren('/quorate/locks/a')).children).toHaveLength(1);
+  await pause(500);
+  expect(await next.exists('/mine')).toBeDefined();
 });
 
 /** Copies a directory as tar does, which leaves out sockets. `change` rewrites their notes. */

@@ -9,8 +9,8 @@ const clock = new VirtualClock();
 const network = new MemoryNetwork({ clock });
 const config = { version: 0, voters: [1, 2, 3] };
 const servers = config.voters.map((sid) => {
-  const storage = new MemoryStorage({ clock }).format({ ensembleId: 'presence' });
-  return new PresenceServer({ sid, config, clock, storage, transport: network.transport(sid) });
+  const storage = new MemoryStorage({ clock });
+  return new PresenceServer({ sid, config, clock, storage, founding: { id: 'presence' }, transport: network.transport(sid) });
 });
 clock.advance(1_000); // an election
 

@@ -38,10 +38,9 @@ const network = new MemoryNetwork({ clock });
 const config: Config = { version: 0, voters: [1, 2, 3] };
 const servers = config.voters.map((sid) => {
   const counter = new Counter(`server ${sid}`);
-  // Format each store once, to found the ensemble. A server with an unformatted store cannot vote
-  // until a leader admits it.
-  const storage = new MemoryStorage({ clock }).format({ ensembleId: 'counter' });
-  const replica = new Replica({ sid, config, transport: network.transport(sid), storage, clock, application: counter, tickTimeMs: 50 });
+  const parts = { clock, storage: new MemoryStorage({ clock }), transport: network.transport(sid) };
+  // Empty stores found an ensemble only if all are empty. One that was lost waits for a leader.
+  const replica = new Replica({ sid, config, ...parts, founding: { id: crypto.randomUUID() }, application: counter, tickTimeMs: 50 });
   replica.start();
   return { counter, replica };
 });

@@ -126,6 +126,7 @@ export class Service implements AsyncDisposable {
       dataDir: this.dataDir(host),
       listen: this.address(host),
       members: 'shop.test',
+      autocreate: true,
       resolve: async () => [...sees].map((each) => this.address(each)),
       // The long limits tolerate a busy machine.
       server: { tickTimeMs: 250, initLimit: 60, syncLimit: 60, maxSessionTimeoutMs: 60_000 },

@@ -75,6 +75,10 @@ spec:
             - name: POD_IP
               valueFrom:
                 fieldRef: { fieldPath: status.podIP }
+            # Set this to 'false' once the first instances are ready. Otherwise new instances that
+            # find only each other create a second, empty ensemble.
+            - name: FIRST_DEPLOYMENT
+              value: "true"
             - name: ENSEMBLE_SECRET
               valueFrom:
                 secretKeyRef: { name: shop-ensemble, key: secret }

@@ -9,5 +9,5 @@ export const SECRET = 'not a secret, but long enough for one';
 /** Reads the command line `DATA-DIR LISTEN FOLDER`. */
 export function joinOptions([dataDir = '', listen = '', folder = '']: readonly string[]): JoinOptions {
   const resolve = async (): Promise<string[]> => JSON.parse(await readFile(join(folder, 'dns'), 'utf8'));
-  return { name: NAME, dataDir, listen, members: 'shop-peers', secret: SECRET, resolve };
+  return { name: NAME, dataDir, listen, members: 'shop-peers', autocreate: true, secret: SECRET, resolve };
 }

@@ -42,6 +42,7 @@ export class KeptService {
           dataDir: join(this.#place, String(number)),
           listen: this.#addresses.get(number) as string,
           members: 'kept.invalid',
+          autocreate: true,
           resolve: async () => [...this.#addresses.values()],
           secret: 'the secret that all instances of the kept service share',
           server: TIMES,

@@ -207,6 +207,7 @@ test.each<[object, string]>([
   [{ secret: 'short' }, 'at least 32 characters'],
   [{ tls: { key: 'k', cert: 'c' } }, 'key, cert and ca'],
   [{ members: 'shop.test:2888' }, 'without a port'],
+  [{ autocreate: undefined }, 'members is a DNS name, so autocreate must be given'],
   [{ members: ['127.0.0.1:2888'] }, 'set founders: 1'],
   [{ votersMax: 4 }, 'an odd number'],
   [{ votersMin: 7 }, 'at most votersMax'],
@@ -214,7 +215,9 @@ test.each<[object, string]>([
   [{ server: { tickTimeMs: 0 } }, 'tickTimeMs must be'],
   [{ voters: 3 }, 'voters is not an option'],
 ])('the options %j are refused', (options, message) => {
-  expect(() => settingsOf({ name: 'shop', dataDir: 'data', listen: '127.0.0.1:2888', members: 'shop.test', ...options })).toThrow(message);
+  expect(() =>
+    settingsOf({ name: 'shop', dataDir: 'data', listen: '127.0.0.1:2888', members: 'shop.test', autocreate: true, ...options }),
+  ).toThrow(message);
 });
 
 if (process.env.QUORATE_THOROUGH === '1') describe('long scenarios', longScenarios);

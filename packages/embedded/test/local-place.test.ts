@@ -215,7 +215,15 @@ test("the thread of a member uses the service's resolver and its renewed certifi
   const members = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const warnings: string[] = [];
   const log = { info() {}, warn: (_: object, message: string) => void warnings.push(message), error() {} };
-  const common = { name: 'shop', members: 'peers', resolve: async () => members, founders: 2, handleSigterm: false, logger: log };
+  const common = {
+    name: 'shop',
+    members: 'peers',
+    autocreate: true,
+    resolve: async () => members,
+    founders: 2,
+    handleSigterm: false,
+    logger: log,
+  };
   const folder = newDirectory();
   const files = { key: join(folder, 'key'), cert: join(folder, 'cert'), ca: join(folder, 'ca') };
   const write = (issued: Issued): void => {
@@ -248,7 +256,7 @@ test.each([
   [{ lisen: 'a:1' }, /lisen is not an option/],
   [{ server: { onConfig() {} } }, /join.server.onConfig cannot be a function/],
 ])('join refuses %j', async (wrong, message) => {
-  const options = { name: 'shop', dataDir: newDirectory(), listen: '127.0.0.1:1', members: 'peers', ...wrong };
+  const options = { name: 'shop', dataDir: newDirectory(), listen: '127.0.0.1:1', members: 'peers', autocreate: true, ...wrong };
   await expect(open({ join: options })).rejects.toThrow(message);
 });
 

@@ -28,6 +28,7 @@ export interface JoinedEnsemble extends AsyncDisposable {
  *   name: 'shop',
  *   dataDir: '/var/lib/shop',
  *   members: 'shop-peers',
+ *   autocreate: process.env.FIRST_DEPLOYMENT === 'true',
  *   listen: `${process.env.POD_IP}:2888`,
  *   secret: process.env.ENSEMBLE_SECRET,
  * });

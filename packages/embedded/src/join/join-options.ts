@@ -80,7 +80,10 @@ export interface JoinOptions {
    * of the first deployment. Defaults to the length of the list, or to 3 with a DNS name.
    */
   readonly founders?: number | undefined;
-  /** False to forbid the founding of an ensemble; true by default. */
+  /**
+   * False to forbid the founding of an ensemble. With a list of `members`, it is true by default.
+   * With a DNS name it must be given: true for the first deployment, and false afterwards.
+   */
   readonly autocreate?: boolean | undefined;
   /** The most voters, an odd number; 5 by default. */
   readonly votersMax?: number | undefined;
@@ -179,6 +182,10 @@ export function settingsOf(options: JoinOptions): JoinSettings {
   const founders = typeof members === 'string' ? DEFAULTS.founders : new Set(members).size;
   const { tickTimeMs = DEFAULTS.tickTimeMs, syncLimit = DEFAULTS.syncLimit } = server ?? {};
   const settings = { ...DEFAULTS, founders, tickTimeMs, syncLimit, ...given } as JoinSettings;
+  if (typeof members === 'string' && options.autocreate === undefined)
+    throw new TypeError(
+      'members is a DNS name, so autocreate must be given: new instances that find only each other cannot tell whether an ensemble exists. Set it to true for the first deployment, or if the data may be lost with the instances. Once the ensemble exists, set it to false, so that they never found a second, empty one',
+    );
   // After the loss of its disk, a single founder would found a second ensemble at once.
   if (founders === 1 && options.founders === undefined && settings.autocreate)
     throw new TypeError('members lists one instance: set founders: 1 to found an ensemble alone, or autocreate: false to only join');

@@ -252,11 +252,14 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
       'sync(dirname(file)).catch(() => {})',
     ],
   ),
-  bugsIn(
-    'system/src/store/former-voters',
-    ['voters', 'the former voters are not flushed', files('imports'), 'flush: true', 'flush: false'],
-    ['voters-removal', 'their removal is not flushed', files('is restored'), 'await sync(', 'if (voters.length > 1) await sync('],
-  ),
+  bugsIn('system/src/store/notes', ['voters', 'the notes of a store are not flushed', files('imports'), 'flush: true', 'flush: false']),
+  bugsIn('system/src/store/former-voters', [
+    'voters-removal',
+    'their removal is not flushed',
+    files('is restored'),
+    'await sync(',
+    'if (voters.length > 1) await sync(',
+  ]),
   bugsIn(
     'system/src/apache/export',
     ['export', 'exported epochs are not flushed', files('is exported'), 'flush: true', "flush: typeof data !== 'string'"],

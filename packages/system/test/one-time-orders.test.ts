@@ -1,9 +1,9 @@
 /** `abandonVoters` acts once, and an only voter remembers whether it was meant to be alone. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import type { StoredImage } from '@quorate/server';
 import { expect, test } from 'vitest';
 import { addressOf, ChangingEnsemble } from '../../../checks/harness/changing-ensemble.ts';
-import type { StoredImage } from '../../zab/src/storage.js';
 import type { ServerConfig } from '../src/index.js';
 import { checkSplit } from '../src/server/store/split-guard.js';
 

@@ -372,7 +372,7 @@ export interface Subtree {
    * apart.
    */
   readonly nullData?: readonly string[] | undefined;
-  /** The next sequential number of each znode where it is not the number of its exported children. */
+  /** The next sequential number of each znode that has had more children than the export has. */
   readonly sequences?: readonly { readonly path: string; readonly next: number }[] | undefined;
   /** The containers, and the znodes with a TTL. */
   readonly lifetimes?:

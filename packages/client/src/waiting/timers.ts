@@ -75,7 +75,7 @@ export function endsWithin(clock: Clock, ms: number, work: Promise<unknown>): Pr
   });
 }
 
-/** Waits as `endsWithin` does, but in steps, so that a blocked or frozen process uses up only one. */
+/** Waits as `endsWithin` does, but in steps. A blocked or frozen process uses up only one. */
 export async function endsWithinRunning(clock: Clock, ms: number, work: Promise<unknown>): Promise<boolean> {
   for (let waitedMs = 0; waitedMs < ms; waitedMs += RUNNING_STEP_MS) if (await endsWithin(clock, RUNNING_STEP_MS, work)) return true;
   return false;

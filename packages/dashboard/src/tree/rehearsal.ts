@@ -60,7 +60,7 @@ export class Rehearsal {
     await Promise.all(writes.map((write) => this.#try(write)));
   }
 
-  /** Tries to raise the counter of a znode, after its write. @throws ApiError if that would fail. */
+  /** Tries to raise a znode's counter, after its write. @throws ApiError if that would fail. */
   async raise({ path, acl, stat }: Write): Promise<void> {
     const parent = stat === undefined ? (this.#freePath as string) : path;
     const setUp: Operation = stat === undefined ? { op: 'create', path: parent, acl } : { op: 'check', path };

@@ -90,11 +90,14 @@ test("kubernetes-join.yaml gives the guide's options what they need", () => {
   const [{ env, ports, volumeMounts, livenessProbe }] = containers;
   const valueOf = ({ fieldRef }: { fieldRef?: { fieldPath: string } }): string =>
     fieldRef?.fieldPath === 'status.podIP' ? '192.0.2.7' : 'f'.repeat(64);
-  const variables = Object.fromEntries(env.map(({ name, valueFrom }: { name: string; valueFrom: object }) => [name, valueOf(valueFrom)]));
+  const variables = Object.fromEntries(
+    env.map(({ name, value, valueFrom }: { name: string; value?: string; valueFrom: object }) => [name, value ?? valueOf(valueFrom)]),
+  );
   const guide = /openCoordinator\((\{\n {2}join:.*?\n\})\)/s.exec(textOf('../../docs/service/where-it-runs.md'))?.[1];
   const { join: options }: { join: JoinOptions } = runInNewContext(`(${guide})`, { process: { env: variables } });
-  const { members, listen, dataDir, founders, leaveTimeoutMs } = settingsOf(options);
+  const { members, listen, dataDir, founders, autocreate, leaveTimeoutMs } = settingsOf(options);
 
+  expect(autocreate).toBe(true);
   expect(peers).toMatchObject({ metadata: { name: members }, spec: { clusterIP: 'None', publishNotReadyAddresses: true } });
   expect([peers.spec.selector, budget.spec.selector.matchLabels]).toEqual([spec.template.metadata.labels, spec.template.metadata.labels]);
   expect(listen).toBe(`192.0.2.7:${peers.spec.ports[0].port}`);

@@ -359,7 +359,7 @@ export const NOT_GENERATED: ReadonlyMap<string, string> = new Map([
   ['a transaction that is larger than its request, because the ACL `auth` stands for many ids', 'a generated client has proved few ids'],
   ['ids that one connection has proved, of more than 64 KiB', 'a generated client has proved few ids'],
   ['the opcode 0x51520001 (`getChildrenPage`: children in pages)', 'histories have the opcodes of ZooKeeper'],
-  ['getData and delete at four missing paths below `/zookeeper/quorate`', 'generated paths have other names'],
+  ['getData and delete at some missing paths below `/zookeeper/quorate`', 'generated paths have other names'],
   ['a list of children, or values of a multiRead, of more than 60 MiB', 'generated trees are smaller'],
   ['an IPv6 address, or a network of IPv6, in an ACL of the scheme `ip`', 'histories name IPv4 addresses'],
   ['create or create2 with the flag CONTAINER (4)', 'the answers are the same; a container goes when it is empty, long after a history'],

@@ -106,7 +106,7 @@ test('an import refuses a machine, and takes the file without it', () =>
     await (await openMachine(client, '/from/bank', defineMachine({ name: 'bank', initial: () => [], commands: {} }))).close();
     const file = await fileOf(client, '/from');
     await expect(importSubtree(client, '/to', file, IN)).rejects.toThrow('/bank in the file is a queue, a limiter or a machine');
-    const znodes = file.znodes.filter(({ path }) => !path.startsWith('/bank'));
+    const znodes = file.znodes.filter(({ path }: { path: string }) => !path.startsWith('/bank'));
     expect(await importSubtree(client, '/to', { ...file, znodes }, IN)).toMatchObject({ created: 1 });
   }));
 
@@ -115,7 +115,12 @@ test('an import refuses the history of a VersionedConfig, and takes its value', 
     for (const value of ['a', 'b']) await new VersionedConfig(client, '/from/config').publish(value);
     const file = await fileOf(client, '/from');
     await expect(importSubtree(client, '/to', file, IN)).rejects.toThrow('remove /config/history from the file');
-    await importSubtree(client, '/to', { ...file, znodes: file.znodes.filter(({ path }) => !path.includes('/history')) }, IN);
+    await importSubtree(
+      client,
+      '/to',
+      { ...file, znodes: file.znodes.filter(({ path }: { path: string }) => !path.includes('/history')) },
+      IN,
+    );
     expect(await new VersionedConfig(client, '/to/config').get()).toMatchObject({ value: 'b' });
   }));
 

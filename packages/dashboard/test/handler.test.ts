@@ -54,7 +54,7 @@ test('a caller gets nothing unless allow says true', async () => {
         text: expect.not.stringContaining('blue'),
       });
     const post = posting(SET);
-    expect(await call('set', { ...post, headers: { ...post.headers, cookie } })).toMatchObject({ status });
+    expect(await call('set', { ...post, headers: { ...post?.headers, cookie } })).toMatchObject({ status });
   }
   expect([await stored(), logged.length > 0]).toEqual(['blue', true]);
   expect(await call('znode?path=/config', { headers: { cookie: 'yes' } })).toMatchObject({ status: 200 });

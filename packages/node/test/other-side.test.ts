@@ -46,7 +46,14 @@ afterEach(() => {
 
 /** From now on, this process is on a side that reaches no socket. The side `disk` is direct. */
 function moveTo(side: string): void {
-  vi.mocked(viewOf).mockReturnValue({ mount: side, folder: side, pids: side, isDirect: side === 'disk', refusesWhenBusy: false });
+  vi.mocked(viewOf).mockReturnValue({
+    mount: side,
+    folder: side,
+    pids: side,
+    isDirect: side === 'disk',
+    refusesWhenBusy: false,
+    blursRefusals: false,
+  });
   vi.mocked(connectLocal).mockImplementation((path) =>
     new Socket().destroy(Object.assign(new Error(path), { code: fs.existsSync(path) ? 'ECONNREFUSED' : 'ENOENT' })),
   );

@@ -27,7 +27,7 @@ vi.mock('../src/net/local/local-socket.js', { spy: true });
 vi.mock('../src/store/lock/own-view.js', { spy: true });
 
 const STORE = ['manifest-a', 'manifest-b', 'segment-0000000001'];
-const HERE = { mount: 'here', folder: 'here', pids: 'here', isDirect: false, refusesWhenBusy: false };
+const HERE = { mount: 'here', folder: 'here', pids: 'here', isDirect: false, refusesWhenBusy: false, blursRefusals: false };
 const THERE = { mount: 'there', folder: 'there', pids: 'there', pid: 1, descriptor: 1 };
 const LOCKED = { code: 'LOCKED' };
 const USER = 4321;

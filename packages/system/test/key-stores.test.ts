@@ -1,11 +1,14 @@
 /** The key stores of zoo.cfg: what is read, which key is chosen, and their renewal. */
+import { execFileSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createSecureContext } from 'node:tls';
 import { realClock } from '@quorate/ports';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { Authority } from '../../../checks/harness/certificates.ts';
+import { IS_POSIX } from '../../../checks/harness/system.ts';
 import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { readZooCfg } from '../src/index.js';
 
@@ -72,4 +75,30 @@ test.each(['keys', 'password'])('a renewal may bring a new password, with the fi
   expect(subjectOf(current().cert)).toBe('CN=pss');
   Object.assign(files, renewal);
   expect([subjectOf(current().cert), subjectOf(current().ca)]).toEqual(['CN=zk1', 'CN=zk1']);
+});
+
+/** Like `identityIn`, but the file of the password can be read only once. */
+function identityReadOnce(files: Files, passwordPath: string, again: () => never) {
+  const cfg = `dataDir=/d\nsecureClientPort=1\nssl.clientAuth=none\nssl.keyStore.location=keys\nssl.keyStore.passwordPath=${passwordPath}`;
+  const passwords = ['password'];
+  const { config } = readZooCfg('zoo.cfg', (path) => (path === 'zoo.cfg' ? cfg : (files[path] ?? passwords.pop() ?? again())));
+  return () => config.secureClient?.tls.current?.() ?? {};
+}
+
+test('a store is renewed although the file of its password was removed after the start', () => {
+  const files: Files = { keys: stored('years.jks') };
+  const current = identityReadOnce(files, 'password', () => {
+    throw new Error('ENOENT');
+  });
+  files.keys = stored('key.p12');
+  expect(subjectOf(current().cert)).toBe('CN=zk1');
+});
+
+test.runIf(IS_POSIX)('a password from a pipe is read once, because a second read would wait for ever', () => {
+  const pipe = join(mkdtempSync(join(tmpdir(), 'quorate-password-')), 'pipe');
+  onTestFinished(() => rmSync(join(pipe, '..'), { recursive: true }));
+  execFileSync('mkfifo', [pipe]);
+  const again = vi.fn<() => never>();
+  expect(subjectOf(identityReadOnce({ keys: stored('key.p12') }, pipe, again)().cert)).toBe('CN=zk1');
+  expect(again).not.toHaveBeenCalled();
 });

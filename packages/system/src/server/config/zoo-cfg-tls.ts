@@ -1,8 +1,10 @@
 /** Reads the TLS settings from zoo.cfg, for clients (`ssl.`) and for peers (`ssl.quorum.`). */
 
+import { statSync } from 'node:fs';
 import { identityOf, renewed, type TlsIdentity, type TlsPart, tlsOptionsOf } from '@quorate/connect/internal';
 import { realClock } from '@quorate/ports';
 import { fileText } from '@quorate/protocol/internal';
+import { ignoringErrors } from '../../ignoring-errors.js';
 import type { PeerTls, QuorumTls } from '../../net/peers/peer-tls.js';
 import type { ClientTls } from '../../net/tls/client-tls.js';
 import { readKeyStore, readTrustStore } from './key-store.js';
@@ -95,7 +97,12 @@ interface Store {
   readonly location: Setting;
   readonly password: string | undefined;
   /** The file with the password. It overrides `password`. */
-  readonly passwordPath: string | undefined;
+  readonly passwordFile: PasswordFile | undefined;
+}
+
+interface PasswordFile {
+  readonly path: string;
+  read(): Uint8Array;
 }
 
 type ParseStore<Content> = (bytes: Uint8Array, password: string | undefined) => Content;
@@ -109,7 +116,20 @@ function takeStore(keys: ZooCfgKeys, name: string): Store | undefined {
   if (location === undefined) return undefined;
   const file = passwordPath && keys.bytes(passwordPath.value, passwordPath);
   const isReadable = passwordPath && file && keys.attempt(() => fileText(file, passwordPath.value)) !== undefined;
-  return { location, password, passwordPath: isReadable ? passwordPath.value : undefined };
+  return { location, password, passwordFile: isReadable ? passwordFileOf(keys, passwordPath.value, file) : undefined };
+}
+
+/** The file may be a pipe, or be removed after the start. Renewals then use its last content. */
+function passwordFileOf(keys: ZooCfgKeys, path: string, first: Uint8Array): PasswordFile {
+  const isPipe = ignoringErrors(() => statSync(path).isFIFO()) === true;
+  let last = first;
+  return {
+    path,
+    read() {
+      if (!isPipe) last = ignoringErrors(() => keys.bytesNow(path)) ?? last;
+      return last;
+    },
+  };
 }
 
 /** Reads both stores. If one is unusable, records an error and returns undefined. */
@@ -125,15 +145,16 @@ function readIdentity(keys: ZooCfgKeys, keyStore: Store, trustStore: Store | und
 
 function readPart<Content>(
   keys: ZooCfgKeys,
-  { location, password, passwordPath }: Store,
+  { location, password, passwordFile }: Store,
   parse: ParseStore<Content>,
   partOf: (content: Content) => TlsIdentity,
 ): TlsPart | undefined {
   try {
     const content = renewed(
-      [location.value, passwordPath].filter((path) => path !== undefined),
-      (bytes, secret?) => (secret ? withPasswordFile(parse, bytes, fileText(secret, passwordPath as string)) : parse(bytes, password)),
-      (path) => keys.bytesNow(path),
+      [location.value, passwordFile?.path].filter((path) => path !== undefined),
+      (bytes, secret?) =>
+        secret ? withPasswordFile(parse, bytes, fileText(secret, passwordFile?.path as string)) : parse(bytes, password),
+      (path) => (path === passwordFile?.path ? passwordFile.read() : keys.bytesNow(path)),
     );
     const part = (): TlsIdentity => partOf(content());
     tlsOptionsOf(part());

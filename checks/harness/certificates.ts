@@ -57,14 +57,20 @@ export class Authority {
   }
 
   /** Issues a key and a certificate for one host. Without `host`, it is valid for no host. */
-  async issue(host?: string, { commonName = 'server', organization = '', isExpired = false } = {}): Promise<Issued> {
+  async issue(
+    host?: string,
+    { commonName = 'server', organization = '', isExpired = false, extensions = [] as x509.Extension[] } = {},
+  ): Promise<Issued> {
     const keys = await newKeys();
     const certificate = await this.#sign(keys, {
       subject: new x509.Name([
         ...(organization === '' ? [] : [{ O: [{ utf8String: organization }] }]),
         { CN: [{ utf8String: commonName }] },
       ]),
-      extensions: host === undefined ? [] : [new x509.SubjectAlternativeNameExtension([{ type: isIP(host) ? 'ip' : 'dns', value: host }])],
+      extensions: [
+        ...(host === undefined ? [] : [new x509.SubjectAlternativeNameExtension([{ type: isIP(host) ? 'ip' : 'dns', value: host }])]),
+        ...extensions,
+      ],
       ...(isExpired && { notAfter: new Date(Date.now() - DAY_MS / 2) }),
     });
     const key = x509.PemConverter.encode(await webcrypto.subtle.exportKey('pkcs8', keys.privateKey), 'PRIVATE KEY');

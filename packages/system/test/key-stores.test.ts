@@ -5,6 +5,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createSecureContext } from 'node:tls';
+import 'reflect-metadata';
+import * as x509 from '@peculiar/x509';
 import { realClock } from '@quorate/ports';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { Authority } from '../../../checks/harness/certificates.ts';
@@ -46,6 +48,20 @@ test('of the keys in a PEM file, a valid one is chosen, with its chain', async (
   const middle = await authority.delegate('middle');
   const [old, valid] = [await authority.issue('a', { isExpired: true }), await middle.issue('a')];
   expect(identityIn({ keys: old.key + old.cert + valid.key + valid.cert })().cert).toBe(valid.cert);
+});
+
+const { digitalSignature, keyCertSign } = x509.KeyUsageFlags;
+
+test.each([
+  ['is only for servers', 'first', new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth])],
+  ['is marked as an authority, as by openssl req -x509', 'first', new x509.BasicConstraintsExtension(true)],
+  ['may sign handshakes', 'first', new x509.KeyUsagesExtension(digitalSignature | keyCertSign, true)],
+  ['may only sign certificates', 'second', new x509.KeyUsagesExtension(keyCertSign, true)],
+  ['should only sign certificates', 'second', new x509.KeyUsagesExtension(keyCertSign, false)],
+])('if the first of two keys %s, the %s is served', async (_, served, extension) => {
+  const first = await authority.issue('a', { commonName: 'first', extensions: [extension] });
+  const second = await authority.issue('a', { commonName: 'second' });
+  expect(subjectOf(identityIn({ keys: first.key + first.cert + second.key + second.cert })().cert)).toBe(`CN=${served}`);
 });
 
 test('the parts of a PEM file need no line ends', async () => {

@@ -12,7 +12,10 @@ export type KeyChoice = (nowMs: number) => KeyAndCertificates;
 
 const ANY_USE = '2.5.29.37.0';
 const SERVER_AUTH = '1.3.6.1.5.5.7.3.1';
-const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2';
+
+/** The extension `keyUsage` as hexadecimal DER, up to its first 8 bits. Node does not read it. */
+const KEY_USAGE = /0603551d0f(?:0101..)?04..03..0.(..)/;
+const SIGNS_OR_ENCIPHERS = 0b1010_0000;
 
 /** @throws Error if no key has a certificate. */
 export function keyChoice(keys: readonly string[], certificates: readonly X509Certificate[]): KeyChoice {
@@ -27,19 +30,23 @@ export function keyChoice(keys: readonly string[], certificates: readonly X509Ce
   };
 }
 
-/** Returns a number that is higher for a certificate that more peers accept. */
+/** Returns a number that is higher for a certificate that is fitter for a server. */
 function rankOf(certificate: X509Certificate, nowMs: number): number {
   // Node gives the extended uses under this name, and undefined if there is no limit.
   const uses = certificate.keyUsage as readonly string[] | undefined;
-  const allows = (use: string): boolean => uses?.some((listed) => listed === use || listed === ANY_USE) ?? true;
+  const isForServers = uses?.some((use) => use === SERVER_AUTH || use === ANY_USE) ?? true;
   const byWeight = [
     certificate.publicKey.asymmetricKeyType !== 'dsa',
-    allows(SERVER_AUTH),
+    isForServers && isForHandshakes(certificate),
     isValid(certificate, nowMs),
-    !certificate.ca,
-    allows(CLIENT_AUTH),
   ];
   return byWeight.reduce((rank, holds) => 2 * rank + Number(holds), 0);
+}
+
+/** Returns false for a key with another task, such as that of an authority. */
+function isForHandshakes({ raw }: X509Certificate): boolean {
+  const bits = KEY_USAGE.exec(raw.toString('hex'))?.[1];
+  return bits === undefined || (Number.parseInt(bits, 16) & SIGNS_OR_ENCIPHERS) !== 0;
 }
 
 function isValid({ validFrom, validTo }: X509Certificate, nowMs: number): boolean {

@@ -9,24 +9,28 @@ import { jvmProperties } from './jvm-flags.js';
 const SCRIPTS = ['java.env', 'zookeeper-env.sh', 'environment'];
 
 /** The variables of Java itself, of Debian's service and of Kafka's scripts. */
-const VARIABLES = ['JAVA_TOOL_OPTIONS', 'JDK_JAVA_OPTIONS', '_JAVA_OPTIONS', 'JAVA_OPTS', 'KAFKA_OPTS'];
+const VARIABLES = ['JAVA_TOOL_OPTIONS', 'JDK_JAVA_OPTIONS', '_JAVA_OPTIONS', 'JAVA_OPTS', 'KAFKA_OPTS', 'EXTRA_ARGS'];
 
 /** A comment, or a word of the shell with its quoted parts. */
 const TOKEN = /#.*|(?:"(?:\\[\s\S]|[^"\\])*"|'[^']*'|\\[\s\S]|[^\s"'\\;])+/g;
 
+type Flags = readonly (readonly [name: string, value: string])[];
+
 /** Returns the system properties of each such place, by its path or its name. */
-export function unreadFlags(zooCfg: string): ReadonlyMap<string, ReadonlyMap<string, string>> {
+export function unreadFlags(zooCfg: string): ReadonlyMap<string, Flags> {
   const scripts = SCRIPTS.map((name) => join(dirname(zooCfg), name));
   return new Map([
     ...scripts.map((path) => [path, propertiesOfScript(scriptAt(path))] as const),
-    ...VARIABLES.map((name) => [name, jvmProperties(process.env[name])] as const),
+    ...VARIABLES.map((name) => [name, [...jvmProperties(process.env[name]?.replace(/["']/g, ''))]] as const),
   ]);
 }
 
 /** Returns all `-D` flags that a script mentions for the server, whatever its conditions are. */
-function propertiesOfScript(text: string): ReadonlyMap<string, string> {
+function propertiesOfScript(text: string): Flags {
   const words = (text.replace(/\\\r?\n/g, '').match(TOKEN) ?? []).filter((token) => !/^(?:#|CLIENT_JVMFLAGS\+?=)/.test(token));
-  return jvmProperties(...words.map((word) => word.replace(/["'\\]/g, '').replaceAll(/-D|[)}](?=\s|$)/g, ' $&')));
+  const flags = words.flatMap((word) => word.replace(/["'\\]/g, '').split(/(?=-D|[)}](?:\s|$))/));
+  // A later flag may stand in another branch, so it overrides none.
+  return flags.flatMap((flag) => [...jvmProperties(flag)]);
 }
 
 function scriptAt(path: string): string {

@@ -63,6 +63,7 @@ test.each([
   ['java.env', `export SERVER_JVMFLAGS="-Xmx1g ${LOGIN}"`],
   ['java.env', `\ufeff# It's ours.\r\nJVMFLAGS='-Dmark=#1\r\n  ${LOGIN}'\r\n`],
   ['zookeeper-env.sh', 'CLIENT_JVMFLAGS=-Xmx1g;SERVER_JVMFLAGS=-Xmx1g\\ \\\n-Dzookeeper.enforce.auth.enabled="TRUE" # a login'],
+  ['java.env', `if [ $STAGE != dev ]; then\n  JVMFLAGS="${LOGIN}"\nelse\n  JVMFLAGS=-Dzookeeper.enforce.auth.enabled=false\nfi`],
   ['environment', 'JAVA_OPTS="-Dzookeeper.enforce.auth.enabled=$SECURE"'],
 ])('a restriction in %s refuses the start, until the server has it too: %j', async (name, script) => {
   expect(await serveBeside(name, script)).toContain(
@@ -77,6 +78,16 @@ test('a flag that switches the restriction off does not count, but a line does, 
   vi.stubEnv('JVMFLAGS', '-Dzookeeper.enforce.auth.enabled=false');
   expect(await serveBeside('java.env', `JVMFLAGS="${LOGIN}"`)).toContain('restricts access');
   expect(await serveBeside('java.env', `JVMFLAGS="${LOGIN}"`, ['enforce.auth.enabled=false'])).toContain('serving as');
+});
+
+test.each([
+  ['JAVA_TOOL_OPTIONS', '"-Dzookeeper.enforce.auth.enabled=true"'],
+  ['EXTRA_ARGS', `-name zookeeper ${LOGIN}`],
+])('a restriction in %s refuses the start, unless a later flag switches it off', async (name, flags) => {
+  vi.stubEnv(name, flags);
+  expect(await serveBeside('java.env', '')).toContain(`${name}: -Dzookeeper.enforce.auth.enabled restricts access`);
+  vi.stubEnv(name, `${flags} -Dzookeeper.enforce.auth.enabled=false`);
+  expect(await serveBeside('java.env', '')).toContain('serving as');
 });
 
 test('a restriction in another variable of Java refuses the start', async () => {

@@ -14,7 +14,7 @@ export interface JavaSettings {
    */
   readonly properties?: ReadonlyMap<string, string> | undefined;
   /** @internal The properties that only Apache's server would get, by the place that has them. */
-  readonly unread?: ReadonlyMap<string, ReadonlyMap<string, string>> | undefined;
+  readonly unread?: ReadonlyMap<string, Iterable<readonly [name: string, value: string]>> | undefined;
   /** @internal True if the command line opens the admin port, whatever zoo.cfg says. */
   readonly opensAdminPort?: boolean | undefined;
 }

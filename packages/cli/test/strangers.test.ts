@@ -106,6 +106,17 @@ test.each([
   expect(await serveBeside('java.env', script)).toContain('serving as');
 });
 
+test('a line that ZooKeeper ignores lets no login by SASL replace a certificate', async () => {
+  const jaas = file('jaas.conf', 'Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_a="b"; };');
+  const serveWith = (prefix: string, schemes: string): Promise<string> => {
+    const lines = [`${prefix}sessionRequireClientSASLAuth=true`, 'enforce.auth.enabled=true', `enforce.auth.schemes=${schemes}`];
+    return serve([...PLAIN, ...lines], '--port', '0', '--jaas', jaas);
+  };
+  expect(await serveWith('zookeeper.', 'x509')).toContain('here it would override enforce.auth.schemes: remove the line');
+  expect(await serveWith('zookeeper.', 'x509, sasl')).toContain('serving as');
+  expect(await serveWith('', 'x509')).toContain('serving as');
+});
+
 test('--admin-port does not open a port that zoo.cfg wants behind HTTPS without it', async () => {
   const { key, cert } = await (await Authority.found('ours')).issue();
   const lines = [...PLAIN, 'admin.forceHttps=true', `ssl.quorum.keyStore.location=${file('keys.pem', key + cert)}`];

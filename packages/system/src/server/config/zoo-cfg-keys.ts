@@ -149,6 +149,11 @@ export class ZooCfgKeys {
     else this.notes.push(`${entry.key} in line ${entry.line} counts here, but ZooKeeper ignores it: ${prefixAdvice(name)}`);
   }
 
+  /** Refuses a line that overrides another key, if only Quorate obeys it. */
+  refuseIfPrefixed(name: string, entry: Setting, overridden: string): void {
+    if (isPrefixed(name, entry)) this.#refusePrefixed(name, entry, `override ${overridden}`);
+  }
+
   #refusePrefixed(name: string, entry: Setting, effect: string): void {
     this.refuse(entry, `ZooKeeper ignores ${entry.key}, but here it would ${effect}: ${prefixAdvice(name)}`);
   }

@@ -101,7 +101,9 @@ function takeEnforced(keys: ZooCfgKeys, hasMechanism: boolean): readonly AuthSch
     if (listed !== undefined) keys.notes.push(`${listed.key} changes nothing without enforce.auth.enabled=true`);
     return undefined;
   }
-  const schemes = saslOnly === undefined ? (listed?.value ?? '').split(',').map((scheme) => scheme.trim()) : ['sasl'];
+  const named = (listed?.value ?? '').split(',').map((scheme) => scheme.trim());
+  if (saslOnly && enabled && listed && !named.includes('sasl')) keys.refuseIfPrefixed('sessionRequireClientSASLAuth', saslOnly, listed.key);
+  const schemes = saslOnly === undefined ? named : ['sasl'];
   if (!schemes.every(isScheme)) {
     keys.refuse(listed ?? entry, `${entry.key} needs enforce.auth.schemes, with one or more of ${AUTH_SCHEMES.join(', ')}`);
     return undefined;

@@ -7,6 +7,7 @@ import { encodeTxn, OpCode, type Txn, type Zxid } from '@quorate/protocol/intern
 import { expect, onTestFinished, test } from 'vitest';
 import { adler32 } from '../src/apache/adler32.js';
 import { checkNotOvertaken } from '../src/apache/import-record.js';
+import { hasWritesAfter } from '../src/apache/later-writes.js';
 import { LOG_FILE_HEADER } from '../src/apache/log-file.js';
 import { importApache, type ServerConfig, startServer } from '../src/index.js';
 import { readStore } from '../src/store/read-store.js';
@@ -38,9 +39,9 @@ async function imported(directory = apacheFolder(), dataDir = directory): Promis
 }
 
 /** Writes the log of a later run of Apache. */
-function runApache(directory: string, first: number, txns: readonly Txn[]): void {
+function runApache(directory: string, first: number, txns: readonly Txn[], time = Date.now() + 1_000): void {
   const records = txns.flatMap((txn, at) => {
-    const bytes = encodeTxn({ clientId: 7n, cxid: 0, zxid: (first + at) as Zxid, time: Date.now() + 1_000, type: txn.type }, txn);
+    const bytes = encodeTxn({ clientId: 7n, cxid: 0, zxid: (first + at) as Zxid, time, type: txn.type }, txn);
     const head = Buffer.alloc(12);
     head.writeUInt32BE(adler32(bytes), 4);
     head.writeInt32BE(bytes.length, 8);
@@ -146,4 +147,16 @@ test.each(['its mark', 'the age of its files'])('a store without a record is jud
   await check();
   runApache(dataDir, NEXT + 1, [WRITE]);
   await expect(check()).rejects.toThrow('The store may have later writes too');
+});
+
+test('if only the time is known, the logs are read back to the first that reaches it, also in a copy with new times', async () => {
+  const directory = folder();
+  const point = { zxid: undefined, timeMs: Date.now() - 60_000 };
+  // The write of this log shows whether it is read.
+  runApache(directory, 1, [WRITE]);
+  runApache(directory, 2, [WRITE], point.timeMs);
+  runApache(directory, 3, [SESSION]);
+  expect(await hasWritesAfter({ directory }, point)).toBe(false);
+  runApache(directory, 2, [SESSION], point.timeMs + 1);
+  expect(await hasWritesAfter({ directory }, point)).toBe(true);
 });

@@ -33,15 +33,18 @@ export async function timeAt(options: ApacheDirectoryOptions, zxid: Zxid): Promi
 export async function hasWritesAfter(options: ApacheDirectoryOptions, { zxid, timeMs }: HistoryPoint): Promise<boolean> {
   let last = zxid;
   let hasWrites = false;
+  let oldestMs = Number.POSITIVE_INFINITY;
   const onTxn = ({ header, txn }: LoggedTxn): void => {
+    oldestMs = Math.min(oldestMs, header.time);
     if (last !== undefined && header.zxid > last) {
       hasWrites ||= !isIdle(txn) || !follows(last, header.zxid);
       last = header.zxid;
     } else hasWrites ||= header.time > timeMs && !isIdle(txn);
   };
   const logs = await logsOf(options);
-  for (const log of zxid === undefined ? logs : logsAbove(logs, zxid)) {
-    if (zxid === undefined && (await stat(log.file)).mtimeMs < timeMs) continue;
+  for (const log of zxid === undefined ? logs.toReversed() : logsAbove(logs, zxid)) {
+    // Apache may have kept years of logs, and a copy gives them all a new time.
+    if (zxid === undefined && (oldestMs <= timeMs || (await stat(log.file)).mtimeMs < timeMs)) continue;
     // Apache begins a new log at each start. Damage to an imported one must not stop a server.
     await readLogFile(log.file, { onTxn, onBytes() {} }).catch(() => {
       hasWrites ||= zxid !== undefined && log.zxid > zxid;

@@ -60,7 +60,8 @@ test.concurrent('mounted in Express, also while servers fail', async ({ browser,
 });
 
 test.concurrent('by `quorate ui` against Apache ZooKeeper', async ({ browser, folder, quorate, instance, onTestFinished }) => {
-  const { processes: servers } = await startApache(3, folder);
+  // This is Apache's default. With TTLs, an import would ask which znodes have one.
+  const { processes: servers } = await startApache(3, folder, ['-Dzookeeper.extendedTypesEnabled=false']);
   onTestFinished(() => killAll(servers));
   await using command = await byCommand(quorate, hostsOf(servers));
   await using shop = await openShop(hostsOf(servers), instance);

@@ -78,14 +78,14 @@ const SETTINGS = [
 ];
 
 /** Starts servers in a new folder below `under`, and resolves when all of them serve. */
-export async function startApache(servers: number, under = tmpdir()): Promise<StartedApache> {
+export async function startApache(servers: number, under = tmpdir(), java: readonly string[] = []): Promise<StartedApache> {
   requireApache();
   const folder = await mkdtemp(join(under, 'quorate-apache-'));
   const places = await choosePlaces(servers, folder);
   const ensemble = servers > 1 ? [`initLimit=${PEER_LIMIT_TICKS}`, `syncLimit=${PEER_LIMIT_TICKS}`, ...places.map(serverLine)] : [];
   const processes = places.map((place) => {
     const file = writeZooCfg(place, [...clientLines(place), ...ensemble, ...SETTINGS]);
-    return new ServerProcess(place, apacheCommand(file, JAVA_OPTIONS, { isStandalone: servers === 1 }));
+    return new ServerProcess(place, apacheCommand(file, [...JAVA_OPTIONS, ...java], { isStandalone: servers === 1 }));
   });
   const close = async (): Promise<void> => {
     await Promise.all(processes.map((server) => server.stop()));

@@ -141,6 +141,16 @@ describe('readiness', () => {
     warn.mockRestore();
     expect(warnings).toEqual(['joinEnsemble is waiting: no quorum', 'joinEnsemble is waiting: another']);
   });
+
+  test('without a logger, only a warning that nobody may miss is a process warning', () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    const log = new MemberLog({ logger: silent, tickTimeMs: 500 }, new VirtualClock());
+    log.warn({}, 'was removed');
+    log.warnAloud({}, 'its store is kept');
+    const warnings = warn.mock.calls.flat();
+    warn.mockRestore();
+    expect(warnings).toEqual(['Quorate: its store is kept']);
+  });
 });
 
 describe('admission', () => {

@@ -56,6 +56,7 @@ describe('a new sid', () => {
     one.lastCommit = lastCommit;
     const config = formatConfig(configOf([2, 3, 4], [1], zxid((terms.at(-1) as Term).epoch, 3)));
     expect(one.put(peer(2, { config, terms })).start().work[0]).toBe(first);
+    expect(one.log.some((line) => /^aloud: .* is kept as outdated-store-/.test(line))).toBe(first === 'setStoreAside');
   });
 
   test.each<Partial<Greeting>>([{ config: `broken ${id(1)}` }, { ...NEWCOMER, config: WITH_ONE }, { config: WITHOUT_ONE }])(
@@ -223,6 +224,7 @@ describe('an outdated instance', () => {
     const one = new ScriptedInstance({ identity: { terms: COPIED } }).put(ORIGINAL).start();
     expect([one.work, one.onEnd.mock.calls]).toEqual([['saveIdentity', 'saveIdentity'], []]);
     expect([one.identity.ensemble, one.greeting.terms, one.instance.config.voters]).toEqual([ENSEMBLE, [], []]);
+    expect(one.log).toContainEqual(expect.stringMatching(/^aloud: this instance is outdated/));
   });
 
   test('fails after a recovery only if it has served meanwhile', () => {

@@ -12,7 +12,7 @@ export { digestLogin } from './digest-login.js';
 export { ignoringErrors } from './ignoring-errors.js';
 export * from './index.js';
 export { librariesPath } from './libraries-path.js';
-export { checkLoggerOption, loggerOf, silent } from './logging/logger.js';
+export { checkLoggerOption, loggerOf, silent, warnAloud } from './logging/logger.js';
 export { safeLogger } from './logging/safe-logger.js';
 export { shellWord } from './logging/shell-word.js';
 export { WAITING_REPEAT_MS } from './logging/waiting-text.js';

@@ -1,6 +1,6 @@
-/** The log of `joinEnsemble`. Without a logger, errors and long waits become process warnings. */
+/** The log of `joinEnsemble`. Without a logger, what nobody may miss becomes a process warning. */
 import { type Clock, printable } from '@quorate/ports/internal';
-import { type Logger, loggerOf, silent, WAITING_REPEAT_MS } from '@quorate/system/internal';
+import { type Logger, loggerOf, silent, WAITING_REPEAT_MS, warnAloud } from '@quorate/system/internal';
 import type { JoinSettings } from './join-options.js';
 
 /** The wait after which an instance without a logger emits a process warning. */
@@ -26,6 +26,10 @@ export class MemberLog implements Logger {
 
   warn(fields: object, message: string): void {
     this.#log.warn(fields, message);
+  }
+
+  warnAloud(fields: object, message: string): void {
+    warnAloud(this.#log, fields, message);
   }
 
   error(fields: object, message: string): void {

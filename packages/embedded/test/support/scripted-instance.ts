@@ -188,7 +188,7 @@ export class ScriptedInstance {
     return {
       clock,
       random: new SeededRandom(1),
-      log: { info: note, warn: note, error: note },
+      log: { info: note, warn: note, warnAloud: (_, message) => note(_, `aloud: ${message}`), error: note },
       files: this.#files(),
       resolve: this.resolve,
       connect: (to, handler) => {

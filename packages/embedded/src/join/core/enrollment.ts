@@ -101,7 +101,7 @@ export class Enrollment {
     file.run(stopServer, file.replace({ name, id: randomId(host.random), abandoned, backup, ...outdated }), (done) => {
       onLeft();
       if (isFatal === true) onFailure(new Error(`${text}. Restart it, and it joins as a new member`));
-      else if (outdated !== false) host.log.warn({ dataDir: settings.dataDir }, `${text}. It joins again as a new member`);
+      else if (outdated !== false) host.log.warnAloud({ dataDir: settings.dataDir }, `${text}. It joins again as a new member`);
       done();
     });
   }
@@ -162,7 +162,7 @@ export class Enrollment {
     host.files.lastCommit((committed) => {
       if (committed instanceof Error) return done(committed);
       if (committed === 0 || (committed !== undefined && continues(ensemble, { terms, committed }))) return host.files.deleteStore(done);
-      host.log.warn({ dataDir: settings.dataDir }, keptText(`outdated-store-${id} in ${settings.dataDir}`));
+      host.log.warnAloud({ dataDir: settings.dataDir }, keptText(`outdated-store-${id} in ${settings.dataDir}`));
       host.files.setStoreAside(id, done);
     });
   }

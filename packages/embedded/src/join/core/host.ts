@@ -14,7 +14,8 @@ export interface Host {
   readonly name?: string;
   readonly clock: Clock;
   readonly random: Random;
-  readonly log: Readonly<Record<'info' | 'warn' | 'error', (fields: object, message: string) => void>>;
+  /** `warnAloud` is for a warning that must also reach a service without a logger. */
+  readonly log: Readonly<Record<'info' | 'warn' | 'warnAloud' | 'error', (fields: object, message: string) => void>>;
   readonly files: Files;
   /** Opens an authenticated connection. Bytes may be sent at once. */
   connect(address: string, handler: SocketHandler): ByteChannel;

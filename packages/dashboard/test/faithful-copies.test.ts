@@ -35,6 +35,28 @@ test.each([
   }),
 );
 
+test.each([
+  [['n-0000000007', 'n-0000000009', 'n-0000000008'], undefined, 10],
+  [['0000000001'], undefined, 2],
+  [['n-0000000007'], [], 1],
+  [['phone-0100000000', 'day-1700012345678'], undefined, 2],
+])('with the children %j and the sequences %j, the next number is %i', (names, sequences, next) =>
+  inVirtualTime({ servers: 1 }, async ({ client }) => {
+    const znodes = ['', ...names].map((name) => ({ path: `/${name}` }));
+    await importSubtree(client, '/to', { format: 1, znodes, sequences }, IN);
+    expect(Number((await add(client, '/to')).slice(-10))).toBe(next);
+  }),
+);
+
+test('a file without sequences is refused only if its names show a gap that cannot be closed', () =>
+  inVirtualTime({ servers: 1 }, async ({ client }) => {
+    const acl = [{ scheme: 'world', id: 'anyone', permissions: 'cr' }];
+    const withChild = (path: string) => ({ format: 1, znodes: [{ path: '/', acl }, { path }] });
+    for (const path of ['/n-0000000001', '/n-0099999999'])
+      await expect(importSubtree(client, '/to', withChild(path), IN)).rejects.toThrow('add "sequences": []');
+    expect(await importSubtree(client, '/to', withChild('/n-0000000000'), IN)).toMatchObject({ created: 2 });
+  }));
+
 test('the numbers of ephemerals count, and a live counter never goes back', () =>
   inVirtualTime({ servers: 1 }, async ({ client }) => {
     await client.ensurePath('/from');
@@ -52,7 +74,7 @@ test('a lock that is held makes no difference', () =>
     await lock.run(() => {});
     const quiet = await fileOf(client, '/app');
     expect(await lock.run(() => fileOf(client, '/app'))).toEqual({ ...quiet, ephemerals: 1 });
-    expect(quiet.sequences).toBeUndefined();
+    expect(quiet.sequences).toEqual([]);
   }));
 
 test('an import refuses a counter that is too far, or that it may not raise, and takes the file without it', () =>

@@ -65,7 +65,7 @@ test('null data stays null, and differs from empty data', () =>
     await client.createNull('/app');
     await client.create('/app/empty');
     const file = await exportSubtree(client, '/app', OUT);
-    expect(file).toEqual({ format: 1, znodes: [{ path: '/' }, { path: '/empty' }], nullData: ['/'] });
+    expect(file).toEqual({ format: 1, znodes: [{ path: '/' }, { path: '/empty' }], nullData: ['/'], sequences: [] });
     await importSubtree(client, '/copy', file, IN);
     expect(await dataAt('/copy')).toEqual([undefined, 0]);
     expect(await importSubtree(client, '/copy', file, IN)).toMatchObject({ unchanged: 2 });

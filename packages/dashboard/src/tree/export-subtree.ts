@@ -128,7 +128,7 @@ export async function exportSubtree(
     format: 1,
     znodes,
     nullData: nullData.sort(),
-    ...(behind.length > 0 && { sequences: behind.map(({ path, next }) => ({ path, next })).sort(byPath) }),
+    sequences: behind.map(({ path, next }) => ({ path, next })).sort(byPath),
     ...(lifetimes.length > 0 && { lifetimes: lifetimes.sort(byPath) }),
     ...(!tellsLifetimes && (await allowsTtls(client, top, options)) && { hidesTtls: true }),
     ...(ephemerals > 0 && { ephemerals }),

@@ -15,11 +15,32 @@ export const SEQUENCE_STEPS_MAX = 2_000_000;
 const MULTI_BYTES = 128 * 1024;
 const STEP_BYTES = 80;
 
-export const DROP_SEQUENCE = 'If nothing relies on these numbers, as with a lock, remove that line from "sequences"';
+/** The end of a sequential name. A greater number may well be a date, or that of a phone. */
+const NUMBER = /(?<!\d)00\d{8}$/;
+
+export const DROP_SEQUENCE =
+  'If nothing relies on these numbers, as with a lock, remove that line from "sequences", or add "sequences": [] to a file without it';
 
 export interface Sequence {
   readonly path: string;
   readonly next: number;
+}
+
+/** Reads the counters from the names, for a file without `sequences`. */
+export class SequencesInNames {
+  /** The counts by the position of the parent. */
+  readonly #parents = new Map<number, { children: number; next: number }>();
+
+  addChild(parent: number, path: string): void {
+    const { children, next } = this.#parents.get(parent) ?? { children: 0, next: 0 };
+    this.#parents.set(parent, { children: children + 1, next: Math.max(next, Number(NUMBER.exec(path)?.[0] ?? -1) + 1) });
+  }
+
+  /** Returns 0 if the creation of the children is enough. */
+  nextAt(parent: number): number {
+    const counts = this.#parents.get(parent);
+    return counts !== undefined && counts.next > counts.children ? counts.next : 0;
+  }
 }
 
 /** Returns the operations that raise the counter of a znode by one. */

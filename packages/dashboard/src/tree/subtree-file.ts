@@ -4,6 +4,7 @@ import type { Clock } from '@quorate/ports';
 import { type Acl, CreateMode, FRAME_BYTES_MAX, isTtl, parentOf, pathFault, permissionsOf } from '@quorate/protocol/internal';
 import { ApiError, badRequest } from '../api-error.js';
 import { mayBeBound, refuseBound } from './bound-znodes.js';
+import { SequencesInNames } from './sequences.js';
 import { shortKey } from './short-key.js';
 import { below, bytesIn } from './znodes.js';
 
@@ -32,6 +33,7 @@ export class SubtreeFile {
   readonly #top: string;
   readonly #znodes: readonly unknown[];
   readonly #sequences: readonly unknown[];
+  readonly #inNames: SequencesInNames | undefined;
   readonly #lifetimes: readonly unknown[];
   readonly #nullData: readonly unknown[] | undefined;
   /** The positions of the znodes that `nullData` lists, once the file is checked. */
@@ -41,18 +43,19 @@ export class SubtreeFile {
   readonly #lifetimeAt = new Map<number | undefined, ImportedZnode['lifetime']>();
 
   constructor(top: string, subtree: unknown, znodesMax: number) {
-    const { format, znodes, nullData, sequences = [], lifetimes = [], hidesTtls } = Object(subtree) as Record<string, unknown>;
+    const { format, znodes, nullData, sequences, lifetimes = [], hidesTtls } = Object(subtree) as Record<string, unknown>;
     if (format !== 1 || !Array.isArray(znodes))
       throw badRequest('the subtree must be an export in format 1, like {"format": 1, "znodes": [{"path": "/", "text": "blue"}]}');
     if (znodes.length > znodesMax) throw new ApiError('TOO_LARGE', `the subtree has more than ${znodesMax} znodes: import it in parts`);
     if (nullData !== undefined && !Array.isArray(nullData)) throw badNullData();
-    if (!Array.isArray(sequences)) throw badSequences();
+    if (sequences !== undefined && !Array.isArray(sequences)) throw badSequences();
     if (!Array.isArray(lifetimes)) throw badLifetimes();
     if (hidesTtls)
       throw badRequest(
         'the servers of this export allow a TTL, and do not tell which znodes have one, so those would never expire. Nothing was imported: list them under "lifetimes", like {"path": "/a", "ttlMs": 60000}, or make sure that there are none. Then remove "hidesTtls" from the file',
       );
-    this.#sequences = sequences;
+    this.#sequences = sequences ?? [];
+    this.#inNames = sequences === undefined ? new SequencesInNames() : undefined;
     this.#lifetimes = lifetimes;
     this.#top = top;
     this.#znodes = znodes;
@@ -68,9 +71,10 @@ export class SubtreeFile {
       for (const { index, pathInFile: path } of batch) {
         const key = shortKey(path);
         if (positions.has(key)) throw badRequest(`znodes[${index}] repeats the path ${path}`);
-        if (path !== '/' && !positions.has(shortKey(parentOf(path))))
-          throw badRequest(`znodes[${index}] is ${path}, so ${parentOf(path)} must come before it`);
+        const parent = path === '/' ? undefined : positions.get(shortKey(parentOf(path)));
+        if (path !== '/' && parent === undefined) throw badRequest(`znodes[${index}] is ${path}, so ${parentOf(path)} must come before it`);
         positions.set(key, index);
+        if (parent !== undefined) this.#inNames?.addChild(parent, path);
         if (mayBeBound(path)) suspects.push(index);
       }
       await letOthersRun();
@@ -128,7 +132,7 @@ export class SubtreeFile {
       isExact: this.#nullData !== undefined,
       acl: acl === undefined ? undefined : asStored(parseAcl(acl, where)),
       lifetime: this.#lifetimeAt.get(index),
-      next: this.#nextAt.get(index) ?? 0,
+      next: this.#nextAt.get(index) ?? this.#inNames?.nextAt(index) ?? 0,
     };
   }
 }

@@ -122,6 +122,16 @@ test('an import refuses the export of servers that hide TTLs, until they are lis
     expect(await fileOf(client, '/to')).toMatchObject({ lifetimes });
   }));
 
+test('an export that moves to a server that hides TTLs says so', () =>
+  inVirtualTime({ servers: 1 }, async ({ client, ensemble }) => {
+    await client.ensurePath('/from/lease');
+    const moving = await ensemble.connect();
+    const older = () => Promise.reject(new ZooKeeperError('NO_NODE', 'no virtual znodes'));
+    vi.spyOn(moving, 'getData').mockImplementation((path) => (path.endsWith('/lease') ? older() : client.getData(path)));
+    expect((await fileOf(client, '/from', moving)).hidesTtls).toBe(true);
+    expect((await fileOf(client, '/from')).hidesTtls).toBeUndefined();
+  }));
+
 test('an import refuses a machine, and takes the file without it', () =>
   inVirtualTime({ servers: 1 }, async ({ client }) => {
     await client.ensurePath('/from');

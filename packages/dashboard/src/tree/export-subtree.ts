@@ -52,7 +52,8 @@ export async function exportSubtree(
   const lifetimes: NonNullable<Subtree['lifetimes']>[number][] = [];
   const parents: Parent[] = [];
   const lifetimeAt = (path: string) => readLifetime(outer, below(client.chroot, path), options);
-  const tellsLifetimes = (await lifetimeAt(top)) !== undefined;
+  /** The znodes whose lifetime was not told. The client can move to an older server at any time. */
+  let untold = 0;
   let [ephemerals, bytes, listedBytes, aclBytes] = [0, 0, 0, 0];
   const acls = new Map<string, AclEntry[]>();
 
@@ -89,9 +90,11 @@ export async function exportSubtree(
   const read = async ({ path, parent }: Entry): Promise<{ znode?: ExportedZnode; children: Entry[] }> => {
     const absolute = below(top, path);
     const reads = [client.getDataOrNull(absolute, options), client.getACL(absolute, options)] as const;
-    const found = await unless('NO_NODE', Promise.all([...reads, tellsLifetimes ? lifetimeAt(absolute) : undefined]));
+    const found = await unless('NO_NODE', Promise.all([...reads, untold === 0 ? lifetimeAt(absolute) : undefined]));
     if (found === undefined) return { children: [] };
-    const [{ data, stat }, { acl }, { isContainer, ttlMs } = {}] = found;
+    const [{ data, stat }, { acl }, lifetime] = found;
+    const { isContainer, ttlMs } = lifetime ?? {};
+    if (lifetime === undefined) untold++;
     if (stat.ephemeralOwner !== 0n) {
       ephemerals++;
       return { children: [] };
@@ -130,7 +133,7 @@ export async function exportSubtree(
     nullData: nullData.sort(),
     sequences: behind.map(({ path, next }) => ({ path, next })).sort(byPath),
     ...(lifetimes.length > 0 && { lifetimes: lifetimes.sort(byPath) }),
-    ...(!tellsLifetimes && (await allowsTtls(client, top, options)) && { hidesTtls: true }),
+    ...(untold > 0 && (await allowsTtls(client, top, options)) && { hidesTtls: true }),
     ...(ephemerals > 0 && { ephemerals }),
     ...(unreadable.length > 0 && { unreadable: unreadable.sort() }),
   };

@@ -86,7 +86,7 @@ test.each(['keys', 'password'])('a renewal may bring a new password, with the fi
   const files: Files = { keys: stored('pss.p12'), password: 'ends in a blank ' };
   const renewal: Files = { keys: stored('key.p12'), trust: stored('trust.p12'), password: 'password' };
   const current = identityIn(files);
-  expectWarnings(/the previous one stays in use: keys: its password is wrong/);
+  if (first === 'keys') expectWarnings(/the previous one stays in use: keys: its password is wrong/);
   files[first] = renewal[first] as string;
   expect(subjectOf(current().cert)).toBe('CN=pss');
   Object.assign(files, renewal);
@@ -107,6 +107,13 @@ test('a store is renewed although the file of its password was removed after the
     throw new Error('ENOENT');
   });
   files.keys = stored('key.p12');
+  expect(subjectOf(current().cert)).toBe('CN=zk1');
+});
+
+test.each(['', 'next year'])('a store is renewed with its password although the file now says %j', (text) => {
+  const files: Files = { keys: stored('years.jks'), password: 'password' };
+  const current = identityIn(files);
+  Object.assign(files, { keys: stored('key.p12'), password: text });
   expect(subjectOf(current().cert)).toBe('CN=zk1');
 });
 

@@ -149,11 +149,11 @@ function readPart<Content>(
   parse: ParseStore<Content>,
   partOf: (content: Content) => TlsIdentity,
 ): TlsPart | undefined {
+  const parseByFile = withPasswordFile(parse);
   try {
     const content = renewed(
       [location.value, passwordFile?.path].filter((path) => path !== undefined),
-      (bytes, secret?) =>
-        secret ? withPasswordFile(parse, bytes, fileText(secret, passwordFile?.path as string)) : parse(bytes, password),
+      (bytes, secret?) => (secret ? parseByFile(bytes, fileText(secret, passwordFile?.path as string)) : parse(bytes, password)),
       (path) => (path === passwordFile?.path ? passwordFile.read() : keys.bytesNow(path)),
     );
     const part = (): TlsIdentity => partOf(content());
@@ -167,13 +167,24 @@ function readPart<Content>(
   }
 }
 
-/** Blanks around a password are usually a slip, but ZooKeeper removes only the last line end. */
-function withPasswordFile<Content>(parse: ParseStore<Content>, bytes: Uint8Array, text: string): Content {
-  const exact = text.replace(/\r?\n$/, '');
-  try {
-    return parse(bytes, text.trim() || undefined);
-  } catch (error) {
-    if (exact === text.trim()) throw error;
-    return parse(bytes, exact);
-  }
+/**
+ * Returns a function that opens a store by the text of its password file. Blanks around a password
+ * are usually a slip, but ZooKeeper removes only the last line end. The last password that worked
+ * is tried too, because the file may have been emptied, or be ahead of the store.
+ */
+function withPasswordFile<Content>(parse: ParseStore<Content>): (bytes: Uint8Array, text: string) => Content {
+  let working: string | undefined;
+  return (bytes, text) => {
+    const errors: unknown[] = [];
+    for (const password of new Set([text.trim(), text.replace(/\r?\n$/, ''), working ?? text.trim()])) {
+      try {
+        const content = parse(bytes, password || undefined);
+        working = password;
+        return content;
+      } catch (error) {
+        errors.push(error);
+      }
+    }
+    throw errors[0];
+  };
 }

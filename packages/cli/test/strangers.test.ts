@@ -109,10 +109,12 @@ test.each([
 test('a line that ZooKeeper ignores lets no login by SASL replace a certificate', async () => {
   const jaas = file('jaas.conf', 'Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_a="b"; };');
   const serveWith = (prefix: string, schemes: string): Promise<string> => {
-    const lines = [`${prefix}sessionRequireClientSASLAuth=true`, 'enforce.auth.enabled=true', `enforce.auth.schemes=${schemes}`];
+    const lines = [`${prefix}sessionRequireClientSASLAuth=true`, 'enforce.auth.enabled=true', schemes && `enforce.auth.schemes=${schemes}`];
     return serve([...PLAIN, ...lines], '--port', '0', '--jaas', jaas);
   };
   expect(await serveWith('zookeeper.', 'x509')).toContain('here it would override enforce.auth.schemes: remove the line');
+  // The schemes may stand in a script for Java.
+  expect(await serveWith('zookeeper.', '')).toContain('here it would override enforce.auth.schemes');
   expect(await serveWith('zookeeper.', 'x509, sasl')).toContain('serving as');
   expect(await serveWith('', 'x509')).toContain('serving as');
 });

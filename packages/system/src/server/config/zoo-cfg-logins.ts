@@ -102,7 +102,8 @@ function takeEnforced(keys: ZooCfgKeys, hasMechanism: boolean): readonly AuthSch
     return undefined;
   }
   const named = (listed?.value ?? '').split(',').map((scheme) => scheme.trim());
-  if (saslOnly && enabled && listed && !named.includes('sasl')) keys.refuseIfPrefixed('sessionRequireClientSASLAuth', saslOnly, listed.key);
+  if (saslOnly && enabled && !named.includes('sasl'))
+    keys.refuseIfPrefixed('sessionRequireClientSASLAuth', saslOnly, 'enforce.auth.schemes');
   const schemes = saslOnly === undefined ? named : ['sasl'];
   if (!schemes.every(isScheme)) {
     keys.refuse(listed ?? entry, `${entry.key} needs enforce.auth.schemes, with one or more of ${AUTH_SCHEMES.join(', ')}`);

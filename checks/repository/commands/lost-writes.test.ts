@@ -1,6 +1,6 @@
 /** Instances come back on old copies of their directories. The tests follow the manual. */
 import { cpSync, lstatSync, readdirSync, renameSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { Service } from '../../harness/joined-service.ts';
 import { run } from './command.ts';
@@ -39,7 +39,10 @@ test.each([
   const kept = keptAt(service, 3)[0] as string;
   expect(service.logged(new RegExp(`^3: .*${kept}.*If a leader has lost writes`))).toHaveLength(1);
   const file = join(service.dataDir(0), '../lost.backup');
-  expect((await run('doctor', join(service.dataDir(3), kept))).text).toContain('was set aside');
+  const folderPath = join(service.dataDir(3), kept);
+  const { text } = await run('doctor', relative('.', folderPath));
+  expect(text).toContain('was set aside');
+  expect(text).toContain(`quorate shell ${folderPath}`);
   expect((await run('shell', join(service.dataDir(3), kept), 'ls', '/')).text).toContain('lost');
   expect((await run('backup', join(service.dataDir(3), kept), file)).code).toBe(0);
 

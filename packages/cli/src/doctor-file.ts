@@ -1,4 +1,5 @@
 /** The parts of `quorate doctor` for `file:`, and for a store that was set aside. */
+import { resolve } from 'node:path';
 import {
   damageAdvice,
   fileWord,
@@ -40,6 +41,6 @@ export function fileAdvice(directory: string, examination: LiveExamination): str
 }
 
 export function asideAdvice(directory: string, { verdict }: LiveExamination): string {
-  const look = verdict === 'DAMAGED' ? '' : ` To look into it: quorate shell ${shellWord(directory)}`;
+  const look = verdict === 'DAMAGED' ? '' : ` To look into it: quorate shell ${shellWord(resolve(directory))}`;
   return `This store was set aside, and nothing uses it. Delete it once you need none of its writes.${look}`;
 }

@@ -117,6 +117,15 @@ test.each(['', 'next year'])('a store is renewed with its password although the 
   expect(subjectOf(current().cert)).toBe('CN=zk1');
 });
 
+test('a store can be rolled back without the file of its password', () => {
+  const files: Files = { keys: stored('key.p12'), password: 'password' };
+  const current = identityIn(files);
+  Object.assign(files, { keys: stored('pss.p12'), password: 'ends in a blank ' });
+  expect(subjectOf(current().cert)).toBe('CN=pss');
+  files.keys = stored('key.p12');
+  expect(subjectOf(current().cert)).toBe('CN=zk1');
+});
+
 test.runIf(IS_POSIX)('a password from a pipe is read once, because a second read would wait for ever', () => {
   const pipe = join(mkdtempSync(join(tmpdir(), 'quorate-password-')), 'pipe');
   onTestFinished(() => rmSync(join(pipe, '..'), { recursive: true }));

@@ -169,17 +169,17 @@ function readPart<Content>(
 
 /**
  * Returns a function that opens a store by the text of its password file. Blanks around a password
- * are usually a slip, but ZooKeeper removes only the last line end. The last password that worked
- * is tried too, because the file may have been emptied, or be ahead of the store.
+ * are usually a slip, but ZooKeeper removes only the last line end. The first and the last password
+ * that worked are tried too, because the file may have been emptied, or be ahead of the store.
  */
 function withPasswordFile<Content>(parse: ParseStore<Content>): (bytes: Uint8Array, text: string) => Content {
-  let working: string | undefined;
+  let worked: readonly string[] = [];
   return (bytes, text) => {
     const errors: unknown[] = [];
-    for (const password of new Set([text.trim(), text.replace(/\r?\n$/, ''), working ?? text.trim()])) {
+    for (const password of new Set([text.trim(), text.replace(/\r?\n$/, ''), ...worked])) {
       try {
         const content = parse(bytes, password || undefined);
-        working = password;
+        worked = [worked[0] ?? password, password];
         return content;
       } catch (error) {
         errors.push(error);

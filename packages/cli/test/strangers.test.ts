@@ -119,6 +119,13 @@ test('a line that ZooKeeper ignores lets no login by SASL replace a certificate'
   expect(await serveWith('', 'x509')).toContain('serving as');
 });
 
+test('a list of schemes that ZooKeeper ignores is refused, because it may replace that of a script', async () => {
+  const serveWith = (prefix: string) =>
+    serve([...PLAIN, 'enforce.auth.enabled=true', `${prefix}enforce.auth.schemes=digest`], '--port', '0');
+  expect(await serveWith('zookeeper.')).toContain('ZooKeeper ignores zookeeper.enforce.auth.schemes');
+  expect(await serveWith('')).toContain('serving as');
+});
+
 test('--admin-port does not open a port that zoo.cfg wants behind HTTPS without it', async () => {
   const { key, cert } = await (await Authority.found('ours')).issue();
   const lines = [...PLAIN, 'admin.forceHttps=true', `ssl.quorum.keyStore.location=${file('keys.pem', key + cert)}`];

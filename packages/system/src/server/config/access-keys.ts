@@ -11,7 +11,7 @@ type Rule = Omit<KeyGroup, 'why'>;
 const GRANTS: readonly Rule[] = [
   {
     keys: `superUser superUser.N X509AuthenticationProvider.superUser DigestAuthenticationProvider.superDigest letAnySaslUserDoX
-      SASLAuthenticationProvider.superPassword sasl.serverconfig quorum.auth.server.saslLoginContext
+      enforce.auth.schemes SASLAuthenticationProvider.superPassword sasl.serverconfig quorum.auth.server.saslLoginContext
       clientPort secureClientPort server.N dynamicConfigFile metricsProvider.className metricsProvider.httpPort
       ssl.trustStore.location ssl.quorum.trustStore.location metricsProvider.ssl.trustStore.location`,
   },

@@ -93,11 +93,11 @@ test('an import refuses a counter that is too far, or that it may not raise, and
 
 test('znodes with a TTL and containers end in a copy too, also from below a chroot', () =>
   inVirtualTime({ servers: 1 }, async ({ client, ensemble, pass }) => {
-    await client.ensurePath('/root/from/plain');
-    await client.create('/root/from/lease', 'a', { mode: CreateMode.PERSISTENT_WITH_TTL, ttlMs: 30_000 });
-    await client.create('/root/from/box', '', { mode: CreateMode.CONTAINER });
-    await client.create('/root/from/box/item');
-    await importSubtree(client, '/to', await fileOf(await ensemble.connect({ chroot: '/root' }), '/from', client), IN);
+    await client.ensurePath('/shop/from/plain');
+    await client.create('/shop/from/lease', 'a', { mode: CreateMode.PERSISTENT_WITH_TTL, ttlMs: 30_000 });
+    await client.create('/shop/from/box', '', { mode: CreateMode.CONTAINER });
+    await client.create('/shop/from/box/item');
+    await importSubtree(client, '/to', await fileOf(await ensemble.connect({ chroot: '/shop' }), '/from', client), IN);
     expect((await client.getChildren('/to')).children.sort()).toEqual(['box', 'lease', 'plain']);
     await client.delete('/to/box/item');
     await pass(180_000);

@@ -1,10 +1,11 @@
 /**
  * `npm run bench` runs the benchmarks named after `--`, or all except the slow `scale`. That name
- * selects `scale:znodes`, `scale:sessions` and so on, and `machines` has `:rates` and `:waits`.
+ * selects `scale:server`, `scale:client` and so on, and `machines` has `:rates` and `:waits`.
  *
  *     --quick       a short run
  *     --json FILE   saves the figures
- *     --sizes LIST  the sizes for `scale`, as fractions of the full size; 0.1,0.3,1 by default
+ *     --times N     the factor for the sizes of `scale`; 1 by default
+ *     --rounds N    the rounds of `scale`; 3 by default
  *     --mb LIST     the sizes of the state for `machines:waits`; 10,100,250 by default
  *     --beside REV  the release or commit for `machines:rates`; the newest release by default
  *     --peers       also measures other consensus libraries (bench/peers/README.md)
@@ -20,8 +21,8 @@ import { benchWaits } from './machines/waits.js';
 import { benchMachines } from './machines.js';
 import { benchRecipes } from './recipes.js';
 import { Report } from './report.js';
+import { workloads } from './scale/workloads.js';
 import { benchScale } from './scale.js';
-import { workloads } from './scale-workloads.js';
 import { benchSessions } from './sessions.js';
 import { benchTree } from './tree.js';
 import { benchWatches } from './watches.js';
@@ -31,7 +32,8 @@ const { values, positionals } = parseArgs({
   options: {
     quick: { type: 'boolean', default: false },
     peers: { type: 'boolean', default: false },
-    sizes: { type: 'string' },
+    times: { type: 'string' },
+    rounds: { type: 'string' },
     mb: { type: 'string' },
     beside: { type: 'string' },
     json: { type: 'string' },
@@ -39,7 +41,8 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 const timeMs = values.quick ? 300 : 3_000;
-const fractions = numbersOf('sizes', values.sizes, values.quick ? '0.01,0.03' : '0.1,0.3,1');
+const [times = 1] = numbersOf('times', values.times, values.quick ? '0.1' : '1');
+const [rounds = 1] = numbersOf('rounds', values.rounds, values.quick ? '1' : '3');
 const sizesMb = numbersOf('mb', values.mb, values.quick ? '10' : '10,100,250');
 if (values.beside !== undefined && !isCommit(values.beside)) refuse(`--beside must be a release or a commit, not '${values.beside}'`);
 const report = new Report();
@@ -68,7 +71,7 @@ const parts: Record<string, () => Promise<void>> = {
   watches: () =>
     benchWatches({ rounds: 3, ...(values.quick ? { count: 100_000, sessions: 1_000 } : { count: 1_000_000, sessions: 10_000 }) }, report),
 };
-for (const [name, workload] of Object.entries(workloads)) parts[`scale:${name}`] = () => benchScale(workload, fractions, report);
+for (const [name, workload] of Object.entries(workloads)) parts[`scale:${name}`] = () => benchScale(workload, { times, rounds }, report);
 
 const selects = (word: string, name: string): boolean => name === word || name.startsWith(`${word}:`);
 const unknown = positionals.find((word) => !Object.keys(parts).some((name) => selects(word, name)));

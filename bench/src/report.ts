@@ -76,7 +76,7 @@ export class Report {
   amounts(name: string, amounts: Readonly<Record<string, number>>): void {
     const entries = Object.entries(amounts);
     const cells = entries.map(([unit, amount]) => `${(amount < 100 ? amount.toFixed(1) : grouped(amount)).padStart(10)} ${unit}`);
-    console.log(`  ${name.padEnd(40)}${cells.join('')}`);
+    console.log(`  ${name.padEnd(52)}${cells.join('')}`);
     for (const [unit, amount] of entries) this.#amounts.push({ title: this.#title, name, amount, unit });
   }
 

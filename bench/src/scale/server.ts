@@ -1,42 +1,25 @@
-/** Workloads of about ten times the size that ZooKeeper usually sees. */
+/** Workloads that fill a server: znodes, sessions, watches and large values. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, CreateMode, type Ensemble } from 'quorate';
+import { repeat, type Setup, type Workloads } from './workload.js';
 
-export interface Workload {
-  readonly title: string;
-  /** The full number of items. */
-  readonly size: number;
-  run(setup: Setup): Promise<void>;
-}
-
-interface Setup {
-  readonly ensemble: Ensemble;
-  readonly client: Client;
-  readonly size: number;
-  /** Runs and measures a step that handles `count` items, by default `size`. */
-  readonly measure: (step: string, task: () => Promise<unknown>, count?: number) => Promise<void>;
-}
-
-export const workloads: Readonly<Record<string, Workload>> = {
-  znodes: { title: 'znodes of 10 B, 100 to a parent', size: 10_000_000, run: znodes },
-  children: { title: 'children of one znode', size: 1_000_000, run: children },
-  sessions: { title: 'sessions with 10 ephemerals each', size: 20_000, run: sessions },
-  watches: { title: 'watches of 1,000 sessions, each on its own path', size: 1_000_000, run: watches },
-  values: { title: 'values of 1 MB in one znode', size: 3_000, run: values },
-  txn: { title: 'znodes that one txn changes', size: 10_000, run: largeTxns },
+export const serverWorkloads: Workloads = {
+  znodes: { title: 'Znodes of 10 B, 100 to a parent', size: 50_000, isEmbedded: true, run: znodes },
+  children: { title: 'Children of one znode', size: 10_000, isEmbedded: true, run: children },
+  sessions: { title: 'Sessions with 10 ephemerals each', size: 500, isEmbedded: true, run: sessions },
+  watches: { title: 'Watches of 1,000 sessions, each on its own path', size: 10_000, isEmbedded: true, run: watches },
+  values: { title: 'Values of 1 MB in one znode', size: 50, isEmbedded: true, run: values },
+  txn: { title: 'Znodes that one txn changes', size: 1_000, isEmbedded: true, run: largeTxns },
 };
 
 const SMALL = new Uint8Array(10);
 const LONG_LIVED = { sessionTimeoutMs: 60_000 };
-const OUTSTANDING = 100;
 
 async function znodes({ client, size, measure }: Setup): Promise<void> {
   const createDirectory = (path: string) => client.multi([{ op: 'create', path }, ...creates(`${path}/n`, 99)]);
   await measure('create in multis of 100', () => repeat(size / 100, (i) => createDirectory(`/d${i}`), 1));
-  // This is enough writes to include a snapshot at any size.
-  const writes = Math.max(110_000, size / 10);
-  await measure('setData', () => repeat(writes, () => client.setData('/d0', SMALL)), writes);
+  await measure('setData, with snapshots', () => repeat(size, () => client.setData('/d0', SMALL)));
 }
 
 async function children({ ensemble, client, size, measure }: Setup): Promise<void> {
@@ -108,13 +91,4 @@ function creates(prefix: string, length: number, mode: CreateMode = CreateMode.P
 async function restart(ensemble: Ensemble): Promise<void> {
   ensemble.restart(1);
   await ensemble.ready();
-}
-
-/** Calls `operation` with each index below `count`, and keeps `outstanding` calls in flight. */
-async function repeat(count: number, operation: (index: number) => Promise<unknown>, outstanding = OUTSTANDING): Promise<void> {
-  let next = 0;
-  const work = async (): Promise<void> => {
-    while (next < count) await operation(next++);
-  };
-  await Promise.all(Array.from({ length: outstanding }, work));
 }

@@ -49,7 +49,7 @@ async function runSteps(workload: Workload, size: number): Promise<Map<string, C
   // A stall of over two ticks extends all session timeouts. With the default tick of 50 ms,
   // sessions would expire late on a busy machine.
   const ensemble = await Ensemble.start({ servers: 1, tickTimeMs: 1_000 });
-  const listener = await listen(ensemble, { host: '127.0.0.1', port: 0, connectionsPerAddressMax: Number.POSITIVE_INFINITY });
+  const listener = await listen(ensemble, { host: '127.0.0.1', port: 0, connectionsPerAddressMax: 100_000 });
   const address = `127.0.0.1:${listener.port}`;
   const clients: Client[] = [];
   const open = async (): Promise<Client> => {

@@ -23,6 +23,7 @@ const SERVICE_VIEW = 'packages/recipes/src/groups/service-view.ts';
 const TAKING = 'packages/recipes/src/queues/taking-queue.ts';
 const TWO_PHASE = 'packages/recipes/src/decisions/two-phase-commit.ts';
 const VOTING = 'packages/recipes/src/decisions/voting.ts';
+const WAITERS = 'packages/recipes/src/locks/waiters.ts';
 
 export const RECIPE_MUTANTS: readonly Mutant[] = [
   {
@@ -33,8 +34,8 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LINE,
-        find: '      await untilGone(this.#client, joinPath(this.directory, other.name), options);\n',
-        replace: '      await untilGone(this.#client, joinPath(this.directory, other.name), options);\n      return;\n',
+        find: 'ahead = await waiters.lookAfter(other, place, options);',
+        replace: 'ahead = { ...(await waiters.lookAfter(other, place, options)), members: [] };',
       },
     ],
   },
@@ -71,9 +72,9 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     level: 'recipe lock',
     edits: [
       {
-        file: HOLD,
-        find: 'giveUp: () => deleteEphemeral(client, path)',
-        replace: 'giveUp: () => client.delete(path).catch(() => void deleteEphemeral)',
+        file: WAITERS,
+        find: 'deleteEphemeral(this.#client, place.path)',
+        replace: 'this.#client.delete(place.path).catch(() => void deleteEphemeral)',
       },
     ],
   },
@@ -95,7 +96,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'a semaphore gives one permit more than it has',
     origin: 'this code',
     level: 'recipe semaphore',
-    edits: [{ file: SEMAPHORE, find: 'watching)).length < this.permits;', replace: 'watching)).length <= this.permits;' }],
+    edits: [{ file: SEMAPHORE, find: 'watching)) < this.permits;', replace: 'watching)) <= this.permits;' }],
   },
   {
     id: 'gate-kept',

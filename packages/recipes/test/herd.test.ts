@@ -76,7 +76,7 @@ it('wakes one of a thousand waiters', async () => {
   // its own znode.
   expect(counting.events).toBeGreaterThanOrEqual(RELEASES);
   expect(counting.events).toBeLessThanOrEqual(2 * RELEASES);
-  // The requests are the release, the listing, and the watch on the client's own znode.
-  expect(counting.requests).toBe(3 * RELEASES);
+  // The requests are the release, the watch on the client's own znode, and perhaps a listing.
+  expect(counting.requests).toBeLessThanOrEqual(3 * RELEASES);
   await Promise.allSettled([...waiting, ...clients.map((client) => client.close())]);
 });

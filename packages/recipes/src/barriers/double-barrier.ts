@@ -31,7 +31,8 @@ import {
   validatePath,
   type Zxid,
 } from '@quorate/protocol/internal';
-import { Line, type Member, type OwnMember } from '../locks/line.js';
+import { Line } from '../locks/line.js';
+import type { Member, OwnMember } from '../locks/line-view.js';
 import { inBackground } from '../parts/clean-up.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import { onOneConnection } from '../parts/one-connection.js';

@@ -2,8 +2,9 @@
 import type { CallOptions, Client } from '@quorate/client';
 import { checkString, decodeUtf8, joinPath, validatePath } from '@quorate/protocol/internal';
 import type { Hold } from '../locks/hold.js';
-import type { Line, Member } from '../locks/line.js';
+import type { Line } from '../locks/line.js';
 import { LineLock } from '../locks/line-lock.js';
+import type { Member } from '../locks/line-view.js';
 import { type LockKind, lockLine } from '../locks/lock-lines.js';
 import type { ZnodeOptions } from '../parts/parents.js';
 import { catchUp, standAgain } from '../parts/persevere.js';
@@ -55,7 +56,7 @@ export class Electorate {
   async leader(options?: CallOptions): Promise<string | undefined> {
     await catchUp(this.#client, this.path, options);
     for (;;) {
-      const [first] = await this.#candidates(options);
+      const first = (await this.#line.members(options)).find(isCandidate);
       if (first === undefined) return undefined;
       const id = await this.#readId(first.name, options);
       if (id !== undefined) return id;
@@ -65,13 +66,9 @@ export class Electorate {
   /** Returns the ids of all candidates, the leader first. */
   async participants(options?: CallOptions): Promise<string[]> {
     await catchUp(this.#client, this.path, options);
-    const members = await this.#candidates(options);
+    const members = (await this.#line.members(options)).filter(isCandidate);
     const ids = await Promise.all(members.map(({ name }) => this.#readId(name, options)));
     return ids.filter((id) => id !== undefined);
-  }
-
-  async #candidates(options: CallOptions | undefined): Promise<Member<LockKind>[]> {
-    return (await this.#line.members(options)).filter(({ kind }) => kind === 'latch' || kind === 'lock');
   }
 
   /** Returns the id of a candidate; undefined if it has left. */
@@ -79,4 +76,8 @@ export class Electorate {
     const found = await znodeAt(this.#client, joinPath(this.path, name), options);
     return found && decodeUtf8(found.data);
   }
+}
+
+function isCandidate({ kind }: Member<LockKind>): boolean {
+  return kind === 'latch' || kind === 'lock';
 }

@@ -7,7 +7,8 @@ import { ownData } from '../parts/arguments.js';
 import { beforeDeadline, WAIT_OPTION_NAMES, type WaitOptions } from '../parts/deadline.js';
 import { type Holder, RecipeError } from '../parts/recipe-error.js';
 import { ephemeralHold, Hold, runHolding, untilLeaseIsGood } from './hold.js';
-import type { Line, OwnMember } from './line.js';
+import type { Line } from './line.js';
+import type { OwnMember } from './line-view.js';
 import { warnOfOtherRecipe } from './lock-lines.js';
 import { OwnRequests, type Recipe } from './own-requests.js';
 
@@ -110,8 +111,8 @@ export class LineLock<Kind extends string = string> {
   }
 
   #makeHold(place: OwnMember): Hold {
-    const parts = ephemeralHold(this.client, place);
-    return this.#register(new Hold({ ...parts, giveUp: this.#requests.untilGivenUp(parts.giveUp) }));
+    const giveUp = this.#requests.untilGivenUp(() => this.#options.line.leave(place));
+    return this.#register(new Hold({ ...ephemeralHold(this.client, place), giveUp }));
   }
 
   /** Returns a hold within another one: the caller has the lock already. */

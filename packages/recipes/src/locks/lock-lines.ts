@@ -7,7 +7,8 @@ import type { Client } from '@quorate/client';
 import { logTo, platformWarning } from '@quorate/ports/internal';
 import { joinPath } from '@quorate/protocol';
 import type { ZnodeOptions } from '../parts/parents.js';
-import { Line, type LineNames, type Member } from './line.js';
+import { Line, type LineNames } from './line.js';
+import type { Member } from './line-view.js';
 
 export type LockKind = 'lock' | 'latch' | 'read' | 'write';
 

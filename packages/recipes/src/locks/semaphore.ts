@@ -6,7 +6,8 @@ import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import type { FindHolders } from '../parts/timeout-inquiry.js';
 import { untilFound, untilGone } from '../parts/znode-waits.js';
 import { ephemeralHold, Hold, runHolding, untilLeaseIsGood } from './hold.js';
-import type { Line, Member, OwnMember } from './line.js';
+import type { Line } from './line.js';
+import type { Member, OwnMember } from './line-view.js';
 import { Lock, type LockOptions } from './lock.js';
 import { bareLockLine, type LockKind, leaseLine, warnOfOtherRecipe } from './lock-lines.js';
 import { OwnRequests } from './own-requests.js';
@@ -117,22 +118,22 @@ export class Semaphore {
   }
 
   async #waitForPermit(place: OwnMember, options: CallOptions): Promise<Hold> {
-    const isFree = async (watching: WatchOptions): Promise<boolean> => (await this.#leases.before(place, watching)).length < this.permits;
+    const isFree = async (watching: WatchOptions): Promise<boolean> => (await this.#leases.recountBefore(place, watching)) < this.permits;
     const findOther = (): Promise<Member<LockKind> | undefined> => this.#others.lastBefore(place.czxid, options);
     const [, first] = await Promise.all([untilFound(this.#client, this.#leases.directory, isFree, options), findOther()]);
     if (first !== undefined) warnOfOtherRecipe(this.#client, this.path, place.kind, [first]);
     for (let other = first; other !== undefined; other = await findOther()) {
       await untilGone(this.#client, joinPath(this.path, other.name), options);
       // Somebody may have removed the place meanwhile.
-      await this.#leases.before(place, options);
+      await this.#leases.recountBefore(place, options);
     }
     await untilLeaseIsGood(this.#client, options);
     return this.#makeHold(place);
   }
 
   #makeHold(place: OwnMember): Hold {
-    const parts = ephemeralHold(this.#client, place);
-    return new Hold({ ...parts, giveUp: this.#requests.untilGivenUp(parts.giveUp) });
+    const giveUp = this.#requests.untilGivenUp(() => this.#leases.leave(place));
+    return new Hold({ ...ephemeralHold(this.#client, place), giveUp });
   }
 
   /**
@@ -143,12 +144,12 @@ export class Semaphore {
    * otherwise those that try at the same time would refuse each other.
    */
   async #takeIfLeft(place: OwnMember, options: CallOptions): Promise<Hold | undefined> {
-    const [before, other] = await Promise.all([this.#leases.before(place, options), this.#others.lastBefore(place.czxid, options)]);
+    const [before, other] = await Promise.all([this.#leases.countBefore(place, options), this.#others.lastBefore(place.czxid, options)]);
     if (other !== undefined) {
       warnOfOtherRecipe(this.#client, this.path, place.kind, [other]);
       return undefined;
     }
     const waiting = Math.max(0, (await this.#waiting.members(options)).length - 1);
-    return before.length + waiting < this.permits && !this.#client.leaseSignal.aborted ? this.#makeHold(place) : undefined;
+    return before + waiting < this.permits && !this.#client.leaseSignal.aborted ? this.#makeHold(place) : undefined;
   }
 }

@@ -11,6 +11,9 @@ export interface Children {
   readonly pzxid: Zxid;
 }
 
+/** The number of names in a listing that cost about as much as one request for a single znode. */
+export const NAMES_PER_REQUEST = 16;
+
 const NONE: Children = { names: [], pzxid: NO_ZXID };
 
 /**

@@ -1,7 +1,8 @@
 /** The part that all queues share: the directory of their items, and the line of takers. */
 import { type CallOptions, type Client, type Data, retryAfterNoNode, throwIfAborted } from '@quorate/client/internal';
 import { CreateMode, checkOptions, checkWhole, joinPath, validatePath, type Zxid } from '@quorate/protocol/internal';
-import { Line, type OwnMember } from '../locks/line.js';
+import { Line } from '../locks/line.js';
+import type { OwnMember } from '../locks/line-view.js';
 import { ownData } from '../parts/arguments.js';
 import { inBackground } from '../parts/clean-up.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';

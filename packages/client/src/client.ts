@@ -55,12 +55,14 @@ import { configPath } from './connection/chroot.js';
 import { notConnectedError, withCallersLine } from './connection/failure-reasons.js';
 import { follow, followedChildren, followedData, followedStat } from './high-level/follow.js';
 import { type Created, ProtectedCreate } from './high-level/protected-create.js';
+import { ProtectedSearch } from './high-level/protected-search.js';
 import type { StandardSchema } from './high-level/standard-schema.js';
 import { createPath, deleteSubtree } from './high-level/subtrees.js';
 import { type Codec, jsonCodec, TypedValue } from './high-level/typed-value.js';
 import { CatchUp } from './persistent-watches/catch-up.js';
 import type { PersistentWatch } from './persistent-watches/persistent-watch.js';
 import { SessionHolder } from './session-holder.js';
+import { Rivals } from './waiting/rivals.js';
 import { withDeadline } from './waiting/timers.js';
 
 /**
@@ -89,6 +91,9 @@ import { withDeadline } from './waiting/timers.js';
  * await client.setData(path, 'other', { version: stat.version });
  */
 export class Client extends SessionHolder {
+  readonly #protectedSearch = new ProtectedSearch(this);
+  readonly #rivals = new Rivals(this);
+
   /**
    * Makes a client and waits until it is connected. If that takes longer than `connectTimeoutMs`,
    * or if `signal` aborts, the client ends and the call rejects.
@@ -426,7 +431,7 @@ export class Client extends SessionHolder {
    */
   value<Input, Output>(path: string, schema: StandardSchema<Input, Output>, codec: Codec = jsonCodec): TypedValue<Input, Output> {
     checkPath(path);
-    return new TypedValue(this, path, schema, codec);
+    return new TypedValue(this, this.#rivals, path, schema, codec);
   }
 
   /**
@@ -546,7 +551,7 @@ export class Client extends SessionHolder {
 
   #createProtected(request: CreateRequest | CreateTtlRequest, options: CallOptions | undefined): Promise<Created> {
     this.dispatch.check(request, options);
-    return new ProtectedCreate(this, this.dispatch, request).run(options);
+    return new ProtectedCreate(this, this.dispatch, this.#protectedSearch, request).run(options);
   }
 
   async #addWatchWithCatchUp(path: string, options: AddWatchOptions): Promise<PersistentWatch> {

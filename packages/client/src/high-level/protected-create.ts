@@ -27,6 +27,7 @@ import { explainAbort } from '../connection/failure-reasons.js';
 import type { Dispatch } from '../machine/dispatch.js';
 import { onAbort } from '../waiting/aborts.js';
 import { pause } from '../waiting/timers.js';
+import { ONCE, type ProtectedSearch } from './protected-search.js';
 
 /** The result of a create. */
 export interface Created {
@@ -39,12 +40,10 @@ type Request = CreateRequest | CreateTtlRequest;
 /** The longest pause before another attempt, in milliseconds. The second half of it is random. */
 const PAUSE_MS = 200;
 
-/** Options for the search. An interrupted search restarts from its sync instead of retrying. */
-const ONCE = { retry: false } as const;
-
 export class ProtectedCreate {
   readonly #client: Client;
   readonly #dispatch: Dispatch;
+  readonly #search: ProtectedSearch;
   readonly #request: Request;
   readonly #parent: string;
   /** The beginning of the znode's name, with the random id. */
@@ -54,10 +53,11 @@ export class ProtectedCreate {
   #abandoned = false;
 
   /** @param request the create, whose path has no id yet. */
-  constructor(client: Client, dispatch: Dispatch, request: Request) {
+  constructor(client: Client, dispatch: Dispatch, search: ProtectedSearch, request: Request) {
     if (request.path === '/' && request.flags === 0) throw new ZooKeeperError('BAD_ARGUMENTS', 'the root exists already');
     this.#client = client;
     this.#dispatch = dispatch;
+    this.#search = search;
     this.#parent = parentOf(request.path);
     this.#mark = `_c_${hexId(client.random)}-`;
     this.#request = { ...request, path: joinPath(this.#parent, this.#mark + baseNameOf(request.path)) };
@@ -102,9 +102,7 @@ export class ProtectedCreate {
   async #find(loss: ZooKeeperError): Promise<Created | undefined> {
     for (;;) {
       try {
-        await this.#client.sync(this.#parent, ONCE);
-        const { children } = await this.#client.getChildren(this.#parent, ONCE);
-        const name = children.find((child) => child.startsWith(this.#mark));
+        const name = await this.#search.find(this.#parent, this.#mark);
         if (name === undefined) return undefined;
         const path = joinPath(this.#parent, name);
         const stat = await this.#client.exists(path, ONCE);

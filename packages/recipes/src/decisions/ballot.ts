@@ -7,7 +7,16 @@
  * the znode `decision`, which wakes the clients that wait. Invariant: a tally with a decision is
  * never changed again.
  */
-import { type CallOptions, type Client, type Data, type Operation, unless, type WatchOptions, withSignals } from '@quorate/client/internal';
+import {
+  type CallOptions,
+  type Client,
+  type Data,
+  giveWay,
+  type Operation,
+  unless,
+  type WatchOptions,
+  withSignals,
+} from '@quorate/client/internal';
 import {
   type Acl,
   checkOneOf,
@@ -209,7 +218,7 @@ export class Ballot {
    * time, starts again. Ends without a change if `next` returns undefined.
    */
   async #changeTally(next: (tally: Tally) => Tally | undefined, options: CallOptions | undefined): Promise<void> {
-    for (;;) {
+    for (let attempt = 0; ; attempt++) {
       const { tally, version } = await this.read(options);
       // The version identifies the tally only on this connection (see `onOneConnection`).
       const connection = this.#client.connectionSignal;
@@ -226,6 +235,7 @@ export class Ballot {
         // do.
         if (!isZooKeeperError(error, 'BAD_VERSION') && !isZooKeeperError(error, 'CONNECTION_LOSS')) throw error;
       }
+      await giveWay(this.#client, attempt, options);
       await catchUp(this.#client, this.path, options);
     }
   }

@@ -4,6 +4,7 @@ import {
   type CallOptions,
   type Client,
   EventStream,
+  inBatches,
   isFinal,
   Listeners,
   type PersistentWatch,
@@ -11,12 +12,23 @@ import {
   type WatchEvent,
 } from '@quorate/client/internal';
 import { logTo } from '@quorate/ports/internal';
-import { baseNameOf, isZooKeeperError, joinPath, parentOf, TextMap, TextSet, ZooKeeperError, type Zxid } from '@quorate/protocol/internal';
+import {
+  baseNameOf,
+  checkFunction,
+  isZooKeeperError,
+  joinPath,
+  parentOf,
+  TextMap,
+  TextSet,
+  ZooKeeperError,
+  type Zxid,
+} from '@quorate/protocol/internal';
 import { quietly } from '../parts/clean-up.js';
 import { deriveSignal } from '../parts/derived-signal.js';
 import { catchUp, persevere } from '../parts/persevere.js';
 import { RecipeError } from '../parts/recipe-error.js';
 import { childrenOf } from '../parts/znodes.js';
+import { ById } from './by-id.js';
 
 /** A member of a group, as others see it. */
 export interface MemberInfo {
@@ -35,8 +47,13 @@ export interface MemberInfo {
  */
 export type GroupChange = { readonly type: 'JOINED' | 'LEFT' | 'CHANGED'; readonly member: MemberInfo } | { readonly type: 'MISSED' };
 
+type MemberChange = Exclude<GroupChange, { readonly type: 'MISSED' }>;
+
 /** The number of changes that a loop may lag behind. */
 const CHANGES_KEPT_MAX = 1024;
+
+/** The most reads that a view has under way. */
+const READS_MAX = 1_000;
 
 /** The beginning of a member's znode name, before the id. A protected create adds it. */
 const PREFIX = /^_c_[0-9a-f]{32}-/;
@@ -51,11 +68,13 @@ export class GroupView implements AsyncDisposable {
   readonly path: string;
   readonly #client: Client;
   readonly #changes = new EventStream<GroupChange>(CHANGES_KEPT_MAX, () => ({ type: 'MISSED' }));
-  readonly #listeners: Listeners;
-  /** The members by the names of their znodes. */
-  readonly #znodes = new TextMap<MemberInfo>();
-  /** The members by id. Of several znodes with the same id, the newest counts. */
-  #members = new Map<string, MemberInfo>();
+  readonly #listeners: Listeners<[ids: readonly string[]]>;
+  /** The names of the members' znodes. */
+  readonly #names = new TextSet();
+  /** The znodes of each id, by name. A member that joins again has two for a while. */
+  readonly #znodes = new TextMap<Map<string, MemberInfo>>();
+  /** The members. Of several znodes with the same id, the newest counts. */
+  readonly #members = new ById<MemberInfo>();
   /** The names of the znodes that must be read again. */
   readonly #dirty = new TextSet();
   /** True if the directory must be read again, and every znode in it. */
@@ -91,7 +110,12 @@ export class GroupView implements AsyncDisposable {
 
   /** The members, by ascending id. */
   get members(): readonly MemberInfo[] {
-    return [...this.#members.values()];
+    return this.#members.list();
+  }
+
+  /** @internal */
+  member(id: string): MemberInfo | undefined {
+    return this.#members.get(id);
   }
 
   /**
@@ -112,6 +136,12 @@ export class GroupView implements AsyncDisposable {
 
   /** Calls `listener` after changes, until the returned function is called. */
   onChange(listener: () => void): () => void {
+    checkFunction('listener', listener);
+    return this.#listeners.add(() => listener());
+  }
+
+  /** @internal Does what `onChange` does, and names the ids that have changed. */
+  onChangedIds(listener: (ids: readonly string[]) => void): () => void {
     return this.#listeners.add(listener);
   }
 
@@ -153,17 +183,13 @@ export class GroupView implements AsyncDisposable {
       if (this.#allDirty) {
         this.#allDirty = false;
         const { names } = await childrenOf(this.#client, this.path, options);
-        for (const name of [...names, ...this.#znodes.keys()]) this.#dirty.add(name);
+        for (const name of [...names, ...this.#names]) this.#dirty.add(name);
       }
       const names = [...this.#dirty];
       this.#dirty.clear();
-      const members = await Promise.all(names.map((name) => this.#readMember(name, options)));
-      for (const [index, member] of members.entries()) {
-        const name = names[index] as string;
-        if (member === undefined) this.#znodes.delete(name);
-        else this.#znodes.set(name, member);
-      }
-      this.#updateMembers();
+      const members = await inBatches(names, (name) => this.#readMember(name, options), READS_MAX);
+      for (const [index, name] of names.entries()) this.#setZnode(name, members[index]);
+      this.#updateMembers([...new Set(names.map(idOf))].sort());
     }
     this.#isReading = false;
   }
@@ -174,7 +200,7 @@ export class GroupView implements AsyncDisposable {
       const { data, stat } = await persevere(this.#client, () => this.#client.getData(path, options), options);
       // The directory of another group or recipe is no member.
       if (stat.ephemeralOwner === 0n && data.length === 0 && !PREFIX.test(name)) return undefined;
-      return { id: name.replace(PREFIX, ''), data, joined: stat.czxid, changed: stat.mzxid };
+      return { id: idOf(name), data, joined: stat.czxid, changed: stat.mzxid };
     } catch (error) {
       if (isZooKeeperError(error, 'NO_NODE')) return undefined;
       if (!this.#isOpen || !isZooKeeperError(error, 'NO_AUTH')) throw error;
@@ -188,15 +214,35 @@ export class GroupView implements AsyncDisposable {
     }
   }
 
-  /** Works out the members by id, and reports how they differ from those before. */
-  #updateMembers(): void {
-    const before = this.#members;
-    const after = new Map<string, MemberInfo>();
-    for (const member of this.#znodes.values()) if (member.joined > (after.get(member.id)?.joined ?? 0)) after.set(member.id, member);
-    this.#members = new Map([...after].sort(([a], [b]) => (a < b ? -1 : 1)));
-    const changes = [...differences(before, this.#members)];
+  #setZnode(name: string, member: MemberInfo | undefined): void {
+    const id = idOf(name);
+    const znodes = this.#znodes.get(id) ?? new Map<string, MemberInfo>();
+    if (member === undefined) {
+      this.#names.delete(name);
+      znodes.delete(name);
+    } else {
+      this.#names.add(name);
+      znodes.set(name, member);
+    }
+    if (znodes.size === 0) this.#znodes.delete(id);
+    else this.#znodes.set(id, znodes);
+  }
+
+  /** Works out the members with these ids, and reports how they differ from those before. */
+  #updateMembers(ids: readonly string[]): void {
+    const left: MemberChange[] = [];
+    const others: MemberChange[] = [];
+    for (const id of ids) {
+      const [old, member] = [this.#members.get(id), newestOf(this.#znodes.get(id)?.values() ?? [])];
+      this.#members.set(id, member);
+      if (old !== undefined && old.joined !== member?.joined) left.push({ type: 'LEFT', member: old });
+      if (member === undefined) continue;
+      if (old?.joined !== member.joined) others.push({ type: 'JOINED', member });
+      else if (old.changed !== member.changed) others.push({ type: 'CHANGED', member });
+    }
+    const changes = [...left, ...others];
     for (const change of changes) this.#changes.push(change);
-    if (changes.length > 0) this.#listeners.callAll();
+    if (changes.length > 0) this.#listeners.callAll([...new Set(changes.map(({ member }) => member.id))]);
   }
 
   /** Ends the view by an error that no caller may be waiting for. */
@@ -216,11 +262,12 @@ export class GroupView implements AsyncDisposable {
   }
 }
 
-function* differences(before: ReadonlyMap<string, MemberInfo>, after: ReadonlyMap<string, MemberInfo>): Generator<GroupChange> {
-  for (const [id, member] of before) if (after.get(id)?.joined !== member.joined) yield { type: 'LEFT', member };
-  for (const [id, member] of after) {
-    const old = before.get(id);
-    if (old?.joined !== member.joined) yield { type: 'JOINED', member };
-    else if (old.changed !== member.changed) yield { type: 'CHANGED', member };
-  }
+function idOf(name: string): string {
+  return name.replace(PREFIX, '');
+}
+
+function newestOf(members: Iterable<MemberInfo>): MemberInfo | undefined {
+  let newest: MemberInfo | undefined;
+  for (const member of members) if (member.joined > (newest?.joined ?? 0)) newest = member;
+  return newest;
 }

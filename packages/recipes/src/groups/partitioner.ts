@@ -160,15 +160,16 @@ export class Partitioner {
     // The view may never show this member if its znode goes at once.
     this.#untilRemoved(joined, { signal: stop.signal }).then(lose, () => {});
     let isSeen = false;
+    let mine = new Set<string>();
     const settle = (): void => {
-      const isMember = view.members.some((member) => member.joined === joined.fencingToken);
       // The view may never show this member if another one has taken its id at once.
-      const isReplaced = view.members.some((member) => member.id === joined.id && member.joined > joined.fencingToken);
+      const shown = view.member(joined.id)?.joined ?? 0;
+      const [isMember, isReplaced] = [shown === joined.fencingToken, shown > joined.fencingToken];
       if (isReplaced || (isSeen && !isMember)) lose();
       isSeen ||= isMember;
-      const mine = new Set(isMember && !stop.signal.aborted ? this.#shareOf(view) : []);
+      mine = new Set(isMember && !stop.signal.aborted ? this.#shareOf(view) : []);
       for (const [partition, claim] of this.#claims)
-        if (!mine.has(partition)) claim.abort(new RecipeError('RELEASED', `${partition} goes to another member`));
+        if (!mine.has(partition) && !claim.signal.aborted) claim.abort(new RecipeError('RELEASED', `${partition} goes to another member`));
       for (const partition of mine) if (!this.#claims.has(partition)) begin(partition);
     };
     const begin = (partition: string): void => {
@@ -180,7 +181,8 @@ export class Partitioner {
         .finally(() => {
           ownerships.delete(ownership);
           this.#claims.delete(partition);
-          settle();
+          // The partition may have come back while its work ended.
+          if (mine.has(partition) && !stop.signal.aborted) begin(partition);
         });
       ownerships.add(ownership);
     };

@@ -4,6 +4,7 @@ import { bindContext } from '@quorate/ports/internal';
 import { checkFunction, checkOptions, checkWhole, joinPath, refuseUnknown, type Zxid } from '@quorate/protocol/internal';
 import { RecipeError } from '../parts/recipe-error.js';
 import { decodeValue } from '../values/schema.js';
+import { ById } from './by-id.js';
 import type { GroupView, MemberInfo } from './group-view.js';
 import { InstanceHealth } from './instance-health.js';
 import { type Balancer, type Candidate, roundRobin } from './load-balancing.js';
@@ -59,7 +60,7 @@ export class ServiceView<T> implements AsyncDisposable {
   readonly #group: GroupView;
   readonly #options: ServiceViewOptions<T>;
   readonly #balancer: Balancer;
-  #entries = new Map<string, KnownInstance<T>>();
+  readonly #entries = new ById<KnownInstance<T>>();
   /** Settles when all changes so far are taken in. */
   #previous: Promise<void> = Promise.resolve();
 
@@ -74,14 +75,14 @@ export class ServiceView<T> implements AsyncDisposable {
   /** @internal */
   static async open<T>(client: Client, service: string, group: GroupView, options: ServiceViewOptions<T>): Promise<ServiceView<T>> {
     const view = new ServiceView(client, service, group, options);
-    group.onChange(() => void view.#readInstances());
-    await view.#readInstances();
+    group.onChangedIds((ids) => void view.#readInstances(ids));
+    await view.#readInstances(group.members.map(({ id }) => id));
     return view;
   }
 
   /** The instances, by ascending id. */
   get instances(): readonly Instance<T>[] {
-    return [...this.#entries.values()].map(instanceOf);
+    return this.#entries.list().map(instanceOf);
   }
 
   /**
@@ -101,7 +102,7 @@ export class ServiceView<T> implements AsyncDisposable {
     refuseUnknown('pick', options, { key: true, except: true });
     const { key, except } = options;
     const now = this.#client.clock.now();
-    const all = [...this.#entries.values()];
+    const all = this.#entries.list();
     const wanted = all.filter(({ id }) => except?.has(id) !== true);
     const healthy = wanted.filter(({ health }) => !health.isAside(now));
     const [candidates] = [healthy, wanted, all].filter(({ length }) => length > 0);
@@ -159,15 +160,17 @@ export class ServiceView<T> implements AsyncDisposable {
     return this.#group[Symbol.asyncDispose]();
   }
 
-  #readInstances(): Promise<void> {
+  #readInstances(ids: readonly string[]): Promise<void> {
     this.#previous = this.#previous.then(async () => {
-      const entries = await Promise.all(this.#group.members.map((member) => this.#readEntry(member)));
-      this.#entries = new Map(entries.flatMap((entry) => (entry === undefined ? [] : [[entry.id, entry]])));
+      const entries = await Promise.all(ids.map((id) => this.#readEntry(this.#group.member(id))));
+      for (const [index, id] of ids.entries()) this.#entries.set(id, entries[index]);
     });
     return this.#previous;
   }
 
-  async #readEntry({ id, data, joined, changed }: MemberInfo): Promise<KnownInstance<T> | undefined> {
+  async #readEntry(member: MemberInfo | undefined): Promise<KnownInstance<T> | undefined> {
+    if (member === undefined) return undefined;
+    const { id, data, joined, changed } = member;
     const known = this.#entries.get(id);
     if (known?.changed === changed) return known;
     try {

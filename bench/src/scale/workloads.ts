@@ -1,9 +1,15 @@
 /** All workloads of `npm run bench scale`, by the names that select them. */
+import { clientWorkloads } from './client.js';
+import { recipeWorkloads } from './recipes.js';
 import { serverWorkloads } from './server.js';
+import { tableWorkloads } from './tables.js';
 import type { Workloads } from './workload.js';
 
 const groups: Readonly<Record<string, Workloads>> = {
   server: serverWorkloads,
+  tables: tableWorkloads,
+  client: clientWorkloads,
+  recipes: recipeWorkloads,
 };
 
 export const workloads: Workloads = Object.fromEntries(

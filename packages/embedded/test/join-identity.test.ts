@@ -348,6 +348,7 @@ describe('a recovery', () => {
     one.instance.recover((answer) => answers.push(answer));
     return answers;
   }
+  const RESTORED = { id: 'f'.repeat(16), ensemble: 'd'.repeat(16) };
   const survivor = (): ScriptedInstance => new ScriptedInstance().start().kill(2, 3).loseLeader();
 
   test('abandons the ensemble durably, and detaches the store before a server uses it', () => {
@@ -359,6 +360,7 @@ describe('a recovery', () => {
 
   test.each<[Greeting, string]>([
     [peer(2), 'needs no recovery'],
+    [peer(2, RESTORED), 'serves in another ensemble'],
     [peer(2, {}, { server: { ...LOOKING, lastZxid: zxid(1, 6) } }), 'redirect'],
     [peer(2, { admission: undefined, terms: [term(2, zxid(1, 6))] }, { server: undefined }), 'redirect'],
   ])('gives way to a survivor that replies late: %#', (other, words) => {
@@ -366,6 +368,21 @@ describe('a recovery', () => {
     const answers = recover(one);
     expect(one.pass(4_000).tell(other).pass(2_000).work).toEqual(['startServer']);
     expect(JSON.stringify(answers)).toContain(words);
+  });
+
+  test('is advised only while no other ensemble of the service serves', () => {
+    const one = survivor().pass(2_000);
+    expect(one.reason).toContain('run quorate recover');
+    expect(one.tell(peer(2, RESTORED)).pass(2_000).reason).toMatch(/no quorum.*start this instance with an empty directory/);
+    expect(one.reason).not.toContain('quorate recover');
+  });
+
+  test('goes on beside an instance of another ensemble that does not serve', () => {
+    const one = survivor();
+    const answers = recover(one);
+    const other = peer(2, RESTORED, { server: LOOKING });
+    one.pass(4_000).tell(other).pass(2_000);
+    expect(answers[0]?.heir).toBeDefined();
   });
 
   test('is refused by an instance that stops, or has no data', () => {

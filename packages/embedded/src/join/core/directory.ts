@@ -94,6 +94,11 @@ export class Directory {
     return this.present.filter((greeting) => this.#isOfSameEnsemble(greeting));
   }
 
+  /** A present instance that serves in another ensemble of the service, as after a restore. */
+  get rival(): Greeting | undefined {
+    return this.present.find((greeting) => greeting.process.server?.epoch !== undefined && !this.#isOfSameEnsemble(greeting));
+  }
+
   /** The addresses that this instance recommends to others. */
   get contacts(): string[] {
     const known = this.#owner.ensemble() === undefined ? this.#instancesAt(this.#reachable(this.#listed)) : this.sameEnsemble;

@@ -42,9 +42,20 @@ function describeElection({ sid: own, status, noLeaderReasons }: Server, config:
   });
   if (!isFounded) return ['the first election needs all founders', ...troubles].join('; ');
   if (troubles.length < config.voters.length / 2) return ['no leader is elected yet', ...troubles].join('; ');
+  const { rival } = directory;
   const advice =
-    'Start the missing instances with their directories. If those are lost for good, run quorate recover, which may lose writes';
+    rival === undefined
+      ? 'Start the missing instances with their directories. If those are lost for good, run quorate recover, which may lose writes'
+      : chooseEnsemble(rival);
   return `no quorum of the ${config.voters.length} voters: ${troubles.join('; ')}. ${advice}`;
+}
+
+/** Explains why a survivor must not recover: the service would have two ensembles that serve. */
+export function chooseEnsemble({ address }: Greeting): string {
+  return (
+    `${address} serves in another ensemble of this service, as after a restore. To join it, start this instance with an empty directory. ` +
+    'To go on with the data of this instance instead, first stop the instances of that ensemble, and move their data away'
+  );
 }
 
 /** Explains an absence, with what the last greeting has revealed. */

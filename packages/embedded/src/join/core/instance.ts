@@ -204,7 +204,7 @@ export class Instance {
     this.#wake();
     this.#waits.until(isDue, () => {
       if (!this.#isStaying) return done({ refusal: `${listen} is stopping` });
-      const plan = planRecovery(membership.greeting(), this.directory.sameEnsemble, this.config);
+      const plan = planRecovery(membership.greeting(), this.directory.sameEnsemble, this.config, this.directory.rival);
       if (plan.type !== 'inherit') return done(plan.type === 'refuse' ? { refusal: plan.reason } : { redirect: plan.address });
       const lostVoters = plan.lostVoters.map((sid) => nameOf(sid, this.config, this.directory));
       const heir = { address: listen, lastZxid: formatZxid(plan.lastZxid as Zxid), lostVoters };

@@ -1,5 +1,6 @@
 /** Chooses the store from which an ensemble continues after the loss of its majority. */
 import type { Config } from '@quorate/server';
+import { chooseEnsemble } from './explanations.js';
 import type { Greeting } from './greeting.js';
 import { idOf } from './roster.js';
 
@@ -19,11 +20,13 @@ const WITHOUT_DATA =
  * log has all of its committed txns too.
  *
  * @param others the instances of the same ensemble that reply.
+ * @param rival an instance of the service that serves in another ensemble.
  */
-export function planRecovery(self: Greeting, others: readonly Greeting[], config: Config): RecoveryPlan {
+export function planRecovery(self: Greeting, others: readonly Greeting[], config: Config, rival?: Greeting): RecoveryPlan {
   const all = [self, ...others];
   const serving = all.find(({ process, settled }) => process.server?.epoch !== undefined || settled !== undefined);
   if (serving !== undefined) return { type: 'refuse', reason: `the ensemble needs no recovery, because ${serving.address} serves` };
+  if (rival !== undefined) return { type: 'refuse', reason: chooseEnsemble(rival) };
 
   const source = others.reduce((best, other) => (lastZxidOf(other) > lastZxidOf(best) ? other : best), self);
   if (source !== self) return { type: 'redirect', address: source.address };

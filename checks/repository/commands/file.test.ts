@@ -135,7 +135,9 @@ describe('a stopped directory', () => {
     const uid = process.getuid?.() || 4321;
     const owners = (folder: string) =>
       ['.', ...readdirSync(folder, { recursive: true, encoding: 'utf8' })].map((name) => join(folder, name));
-    for (const path of [...owners(directory), root]) chownSync(path, uid, statSync(path).gid);
+    const [named, restored] = ['named', 'restored'].map((name) => join(root, name));
+    for (const path of [named, restored]) mkdirSync(path);
+    for (const path of [...owners(directory), ...owners(root)]) chownSync(path, uid, statSync(path).gid);
     chmodSync(join(directory, '..'), 0o755);
     const backup = join(newRoot(), 'backup');
     const [file, instance] = [join(root, 'file'), join(root, 'instance')];
@@ -143,10 +145,12 @@ describe('a stopped directory', () => {
       ['recover', directory],
       ['shell', directory, 'create', '/more'],
       ['backup', directory, backup],
+      ['format', '--data', named, '--name', 'shop'],
+      ['format', '--data', restored, '--name', 'shop', '--restore', backup],
     ];
     for (const args of [...commands, ['restore', backup, file], ['restore', backup, instance, '--name', 'shop']])
       expect(await run(...args)).toMatchObject({ code: 0 });
-    expect([directory, file, instance].flatMap(owners).filter((path) => lstatSync(path).uid !== uid)).toEqual([]);
+    expect([directory, root].flatMap(owners).filter((path) => lstatSync(path).uid !== uid)).toEqual([]);
     expect(process.geteuid?.()).toBe(process.getuid?.());
   });
 });

@@ -80,12 +80,14 @@ async function directoryReport(
   const examination: LiveExamination = kind === 'file' && isUnusable(read) ? { ...read, verdict: 'DAMAGED' } : read;
   const asked = (await hasHost(directory)) ? await askServers(await toHost(directory), io) : undefined;
   const health = asked?.health;
-  const ailment = examination.verdict === 'DAMAGED' || asked === undefined ? undefined : ailmentOf(asked);
+  const { verdict, overtaken } = examination;
+  const refusal: Ailment | undefined = overtaken === undefined ? undefined : { verdict: 'NOT_SERVING', advice: overtaken };
+  const ailment = verdict === 'DAMAGED' ? undefined : (refusal ?? (asked && ailmentOf(asked)));
   const advice = ailment === undefined ? adviceFor(examination, place) : `The files are sound. ${ailment.advice}`;
   // One server is all that `file:` can have, so the warning about it would mislead.
   const shown = kind === 'file' ? undefined : health;
   return {
-    isSound: examination.verdict !== 'DAMAGED' && ailment === undefined,
+    isSound: verdict !== 'DAMAGED' && ailment === undefined,
     text: text(place, examination, { advice, health: shown, ailment }),
     json: { ...plain(directory, examination, advice), place: kind, health, ...(ailment && { verdict: ailment.verdict }) },
   };

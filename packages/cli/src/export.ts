@@ -36,7 +36,7 @@ export async function exportDirectory(args: readonly string[], io: Io): Promise<
   if (voters.length > 1)
     io.stderr.write(
       `this ensemble has the voters ${voters.join(', ')}, and the export does not name them: ` +
-        'list all of them in every zoo.cfg of Apache ZooKeeper, or each server will run alone\n',
+        "list all of Apache's servers in every zoo.cfg, or each server will run alone\n",
     );
   if (values.json === true) io.stdout.write(`${JSON.stringify({ ...exported, lastZxid: formatZxid(lastZxid) })}\n`);
   else io.stdout.write(`${znodes} znodes, ${sessions} sessions; last txn ${formatZxid(lastZxid)}, epoch ${currentEpoch}\n${snapshot}\n`);

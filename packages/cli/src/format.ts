@@ -1,7 +1,7 @@
 /** `quorate format`: prepares a directory for a new ensemble. */
 import { parseArgs } from 'node:util';
-import { formatStore } from '@quorate/node';
-import { ensureFormatted } from '@quorate/system/internal';
+import { ensureFormatted, formatStoreWith, readBackup } from '@quorate/system/internal';
+import { asOwnerOf } from './as-owner.js';
 import { checkDataDirectory } from './given-directory.js';
 import { ExitCode, type Io, UsageError } from './io.js';
 
@@ -26,11 +26,14 @@ export async function format(args: readonly string[], io: Io): Promise<ExitCode>
   if (data === undefined || data === '' || name === undefined || name === '')
     throw new UsageError('format takes --data DIR and --name NAME');
   checkDataDirectory(data);
-  if (restore === undefined && !(await ensureFormatted(data, name))) {
+  // The owner of the directory may be unable to read the backup.
+  const backup = restore === undefined ? undefined : readBackup(restore);
+  using _owner = asOwnerOf(data);
+  if (backup === undefined && !(await ensureFormatted(data, name))) {
     io.stdout.write(`${data} is a store of the ensemble ${name} already, and stays as it is\n`);
     return ExitCode.OK;
   }
-  const fullName = restore === undefined ? name : await formatStore(data, name, restore);
+  const fullName = backup === undefined ? name : await formatStoreWith(data, name, backup);
   io.stdout.write(`${data} is the store of a voter of the new ensemble ${fullName}\n`);
   return ExitCode.OK;
 }

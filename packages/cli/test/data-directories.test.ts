@@ -72,6 +72,15 @@ test('a restored store that has had a session is exported with a later epoch tha
   expect(BigInt(JSON.parse(out).lastZxid) >> 32n).toBeGreaterThan(0n);
 });
 
+test('doctor says why a server refuses a store whose source has later writes', async () => {
+  const data = empty();
+  await run(['import', APACHE, '--data', data, '--name', 'test']);
+  expect(await run(['doctor', data])).toMatchObject({ code: 0 });
+  const note = join(data, 'imported-from-apache');
+  writeFileSync(note, JSON.stringify({ ...JSON.parse(readFileSync(note, 'utf8')), zxid: 1, timeMs: 0 }));
+  expect(await run(['doctor', data])).toMatchObject({ code: 1, out: expect.stringMatching(/NOT SERVING\n.*Apache ZooKeeper has writes/) });
+});
+
 test('import prints a summary, and the result passes doctor and export', async () => {
   const [data, target] = [empty(), join(root, 'target')];
   expect(await run(['import', APACHE, '--data', data, '--name', 'test'])).toEqual({

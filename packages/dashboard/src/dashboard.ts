@@ -39,7 +39,7 @@ export interface DashboardOptions<Request extends AnyRequest = AnyRequest> {
 }
 
 const NO_ALLOW =
-  'dashboard needs the option allow, because it shows all that its client may read: give { allow: (request) => request.user.isStaff }, ' +
+  'dashboard needs the option allow, because it shows all that its client may read: give { allow: (request) => isStaff(request) }, ' +
   'or { allow: () => true } if a login in front of it keeps everybody else out';
 
 const READ_ONLY = 'this dashboard is read-only: its host must give the option allowChanges, or --allow-changes';
@@ -61,7 +61,7 @@ export function dashboard<Request extends AnyRequest = AnyRequest>(
   if (Object(options).allow === undefined) throw new TypeError(NO_ALLOW);
   checkOptions('dashboard', options, ['allow', 'allowChanges', 'hosts']);
   const { allow, allowChanges, hosts = [] } = options;
-  checkFunction('allow', allow, 'a function that decides for each request, like (request) => request.user.isStaff');
+  checkFunction('allow', allow, 'a function that decides for each request, like (request) => isStaff(request)');
   if (allowChanges !== undefined)
     checkFunction('allowChanges', allowChanges, 'a function that decides for each request, like (request) => request.user.isAdmin');
   checkOption(Array.isArray(hosts) && hosts.every(isHostName), 'hosts', 'host names without ports', hosts);

@@ -7,12 +7,13 @@ import type { Damage, Inspection } from '@quorate/log';
 import { DiskError } from '@quorate/ports/internal';
 import { formatConfig, InvariantError, isProtocolError, refuseUnknown, type TxnDigest, type Zxid } from '@quorate/protocol/internal';
 import type { Database } from '@quorate/server';
-import type { ExaminedContents, ExaminedState, OnProgress } from '@quorate/system/internal';
 import {
   type ApacheDirectoryOptions,
   ApacheFileError,
   databaseOf,
+  type ExaminedContents,
   type ExaminedMachine,
+  type ExaminedState,
   examineMachineStore,
   isLocked,
   isLockName,
@@ -20,6 +21,7 @@ import {
   readStore,
   recordedConfigs,
   TxnError,
+  whyOvertaken,
 } from '@quorate/system/internal';
 import { formatDigest } from '@quorate/tree/internal';
 import { directoryPlace, hasStore } from './directory/directory-place.js';
@@ -75,7 +77,7 @@ const NO_STORE: LiveExamination = { kind: 'quorate', verdict: 'OK', findings: []
  */
 export async function examineDataDirectory(options: ApacheDirectoryOptions): Promise<Examination> {
   refuseUnknown('examineDataDirectory', options, { directory: true, logDirectory: true, ignoreDigest: true, onProgress: true });
-  const { isInUse, ...examination } = await examineDirectory(options);
+  const { isInUse, overtaken: _, ...examination } = await examineDirectory(options);
   if (isInUse) throw new DiskError('LOCKED', `another process uses this directory, ${options.directory}: stop it first`);
   return examination;
 }
@@ -83,6 +85,8 @@ export async function examineDataDirectory(options: ApacheDirectoryOptions): Pro
 /** An examination that may have been made while a server was running. */
 export interface LiveExamination extends Examination {
   readonly isInUse: boolean;
+  /** The reason why a server refuses the store, if Apache ZooKeeper has later writes. */
+  readonly overtaken?: string;
 }
 
 /** Examines a directory like `examineDataDirectory`, even if it is in use. */
@@ -94,7 +98,7 @@ export async function examineDirectory(options: ApacheDirectoryOptions): Promise
     throw new RangeError(`${directory} is not a data directory: it has no Quorate or Apache ZooKeeper files`);
   }
   // An instance has no store before its admission.
-  const store = hasStore(storeDir) ? await examineStore(storeDir, options.onProgress) : NO_STORE;
+  const store = hasStore(storeDir) ? await examineStore(storeDir, options) : NO_STORE;
   const own = kind === 'instance' ? await readInstanceDirectory(directory) : undefined;
   if (own === undefined) return store;
   const damage = { verdict: 'DAMAGED', file: own.identityFile, offset: 0, reason: 'it is not the identity of an instance' } as const;
@@ -102,7 +106,7 @@ export async function examineDirectory(options: ApacheDirectoryOptions): Promise
   return { ...store, ...found(findings), instance: own.instance ?? null, isInUse: await isLocked(directory) };
 }
 
-async function examineStore(directory: string, onProgress: OnProgress | undefined): Promise<LiveExamination> {
+async function examineStore(directory: string, { onProgress, logDirectory }: ApacheDirectoryOptions): Promise<LiveExamination> {
   const inspection = await readStore(directory, onProgress);
   const { image, damage, spared, openEnd, isInUse } = inspection;
   const names = (await readdir(directory)).filter((name) => !isLockName(name));
@@ -120,9 +124,11 @@ async function examineStore(directory: string, onProgress: OnProgress | undefine
       offset: 0,
       reason: `all bytes are as they were written, and ${content instanceof TxnError ? '' : 'they make no sense: '}${content.message}`,
     });
+  const overtaken = content instanceof Error ? undefined : await whyOvertaken(directory, image, logDirectory);
   return {
     kind: 'quorate',
     isInUse,
+    ...(overtaken !== undefined && { overtaken }),
     ...found(findings),
     files: sizesOf(directory, names),
     ...(machine !== undefined && { machine }),

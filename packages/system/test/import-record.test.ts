@@ -6,7 +6,7 @@ import { connect } from '@quorate/connect';
 import { encodeTxn, OpCode, type Txn, type Zxid } from '@quorate/protocol/internal';
 import { expect, onTestFinished, test } from 'vitest';
 import { adler32 } from '../src/apache/adler32.js';
-import { checkNotOvertaken } from '../src/apache/import-record.js';
+import { whyOvertaken } from '../src/apache/import-record.js';
 import { hasWritesAfter } from '../src/apache/later-writes.js';
 import { LOG_FILE_HEADER } from '../src/apache/log-file.js';
 import { importApache, type ServerConfig, startServer } from '../src/index.js';
@@ -142,11 +142,11 @@ test.each(['its mark', 'the age of its files'])('a store without a record is jud
   rmSync(join(dataDir, NOTE));
   await outcome(dataDir, { write: '/ours' });
   const { image } = await readStore(dataDir);
-  const check = () => checkNotOvertaken(dataDir, evidence === 'its mark' ? image : { ...image, mark: { ensembleId: 'shop' } }, undefined);
+  const check = () => whyOvertaken(dataDir, evidence === 'its mark' ? image : { ...image, mark: { ensembleId: 'shop' } }, undefined);
   runApache(dataDir, NEXT, [SESSION]);
-  await check();
+  expect(await check()).toBeUndefined();
   runApache(dataDir, NEXT + 1, [WRITE]);
-  await expect(check()).rejects.toThrow('The store may have later writes too');
+  expect(await check()).toMatch('The store may have later writes too');
 });
 
 test('if only the time is known, the logs are read back to the first that reaches it, also in a copy with new times', async () => {

@@ -3,7 +3,7 @@ import type { Connector } from '@quorate/client';
 import { realClock } from '@quorate/ports';
 import { ErrorCode, OpCode } from '@quorate/protocol';
 import { type Database, isWrite, MemoryStorage } from '@quorate/server/internal';
-import { backupBytesOf, prepareStore, startServer } from '@quorate/system/internal';
+import { backupBytesOf, prepareStore, readBackup, startServer } from '@quorate/system/internal';
 import { inProcessConnector } from 'quorate';
 
 /** The timeout that the stored sessions get, so that the copy keeps their locks. */
@@ -22,7 +22,7 @@ export async function serveCopy(database: Database): Promise<ReadOnlyCopy> {
     sessions.add(id, SESSION_TIMEOUT_MS);
   }
   const storage = new MemoryStorage({ clock: realClock });
-  await prepareStore(storage, 'copy', backupBytesOf({ zxid: database.lastZxid, pieces: [...database.snapshot()] }));
+  await prepareStore(storage, 'copy', readBackup(backupBytesOf({ zxid: database.lastZxid, pieces: [...database.snapshot()] })));
   const server = await startServer({ storage: () => storage, client: false });
   await server.ready();
   return { connector: refusingWrites(inProcessConnector(() => server)), [Symbol.asyncDispose]: () => server.close() };

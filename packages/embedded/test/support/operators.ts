@@ -8,7 +8,7 @@
 import { VirtualClock } from '@quorate/ports';
 import { type Mark, MemoryStorage, type Storage } from '@quorate/server';
 import type { ServerConfig } from '@quorate/system/internal';
-import { ensembleConfigOf, foundingOf, isReady, prepareStore, writeBackup } from '@quorate/system/internal';
+import { ensembleConfigOf, foundingOf, isReady, prepareStore, readBackup, writeBackup } from '@quorate/system/internal';
 import { type Application, type Completion, MemoryNetwork, Replica, type Run, type Sid } from '@quorate/zab';
 
 export const ACTIONS = ['stop', 'start', 'replace', 'format', 'restore', 'serveAlone', 'addServers'] as const;
@@ -221,7 +221,7 @@ export class Operators {
 
   async #prepare(sid: Sid, backup?: Uint8Array): Promise<void> {
     let isDone = false;
-    const prepared = prepareStore(this.#diskOf(sid) as Storage, 'orders', backup).catch(() => {});
+    const prepared = prepareStore(this.#diskOf(sid) as Storage, 'orders', backup && readBackup(backup)).catch(() => {});
     void prepared.then(() => {
       isDone = true;
     });

@@ -42,25 +42,26 @@ export async function recordImport(dataDir: string, source: ApacheDirectoryOptio
 }
 
 /**
+ * Returns why no server may serve a store, if Apache's files have writes that it lacks.
+ *
  * @param apacheLogDir the `dataLogDir` of zoo.cfg, which belongs to Apache's files in `dataDir`.
- * @throws Error if Apache's files have writes that the store lacks.
  */
-export async function checkNotOvertaken(dataDir: string, image: StoredImage, apacheLogDir: string | undefined): Promise<void> {
+export async function whyOvertaken(dataDir: string, image: StoredImage, apacheLogDir: string | undefined): Promise<string | undefined> {
   const record = ignoringErrors(() => JSON.parse(readNote(dataDir, NOTE) ?? '') as ImportRecord);
   const directory = record?.directory ?? dataDir;
-  if (image.damage !== undefined || ignoringErrors(() => isApacheDirectory(directory)) !== true) return;
+  if (image.damage !== undefined || ignoringErrors(() => isApacheDirectory(directory)) !== true) return undefined;
   const isInPlace = directory === dataDir;
   const logDirectory = (isInPlace ? apacheLogDir : undefined) ?? record?.logDirectory;
   const isEmpty = image.snapshot === undefined && image.runs.length === 0;
   const point = isEmpty ? { zxid: NO_ZXID, timeMs: 0 } : (record ?? unrecordedPoint(dataDir, image));
-  if (!(await hasWritesAfter({ directory, logDirectory }, point))) return;
+  if (!(await hasWritesAfter({ directory, logDirectory }, point))) return undefined;
   const [clear, keep] = isInPlace
     ? [`move manifest-*, segment-* and snapshot-* out of ${dataDir}`, `move Apache's version-2 out of ${dataDir}`]
     : ['take an empty directory', `delete ${join(dataDir, NOTE)}`];
-  throw new Error(
+  return (
     `Apache ZooKeeper has writes in ${directory} that the store in ${dataDir} lacks. ${isEmpty ? '' : ownWritesText(dataDir, image, record)}` +
-      `Stop Apache, and choose the same side on every server. To go on with Apache's data, ${clear}, and import again. ` +
-      `To go on with the store, and without those writes, ${keep}`,
+    `Stop Apache, and choose the same side on every server. To go on with Apache's data, ${clear}, and import again. ` +
+    `To go on with the store, and without those writes, ${keep}`
   );
 }
 

@@ -423,8 +423,10 @@ export class ServerLife {
           ?.moveTo(port, (err) => this.#log.warn({ sid, err }, 'this server cannot move its client port, and keeps the old one'));
     }
     this.#log.info({ sid, config: formatConfig(config).split('\n') }, 'configuration');
-    if (this.#isRemoved)
-      this.#log.warn({ sid }, 'this server was removed from the ensemble: it has no vote, and follows until it is stopped');
+    const what = this.#wasMember
+      ? 'was removed from the ensemble'
+      : 'is no member of the ensemble, since it was removed or is not added yet';
+    if (this.#isRemoved) this.#log.warn({ sid }, `this server ${what}: it has no vote, and follows until it is stopped`);
     this.#statusLog.publish();
     this.#checkWaiters();
   }

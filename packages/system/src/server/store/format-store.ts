@@ -4,7 +4,7 @@ import { epochOf, isProtocolError, type Zxid } from '@quorate/protocol/internal'
 import { epochAfterLoss, type Sid, type Snapshot, type Storage, type StoredImage } from '@quorate/server/internal';
 import { nameOf } from '@quorate/zab/internal';
 import { checkImported } from '../../apache/unimported-data.js';
-import { readBackup, restoredName } from '../../store/backup-file.js';
+import { type Backup, readBackup, restoredName } from '../../store/backup-file.js';
 import { saveFormerVoters } from '../../store/former-voters.js';
 import { refuseMachine } from '../../store/refuse-machine.js';
 import { completed, fillStore, founderMark, recovered, withStore } from '../../store/store-calls.js';
@@ -23,6 +23,11 @@ import { databaseOf, forgetMembers, membersIn } from '../../store/stored-databas
  * @throws RangeError if the store is not empty, TypeError if the backup is invalid, or DiskError.
  */
 export async function formatStore(dataDir: string, ensembleId: string, backup?: Uint8Array | string): Promise<string> {
+  return formatStoreWith(dataDir, ensembleId, backup === undefined ? undefined : readBackup(backup));
+}
+
+/** Does what `formatStore` does, with a backup that has been read. */
+export async function formatStoreWith(dataDir: string, ensembleId: string, backup: Backup | undefined): Promise<string> {
   await checkImported(dataDir);
   return withStore(dataDir, (storage) => prepareStore(storage, ensembleId, backup, (voters) => saveFormerVoters(dataDir, voters)));
 }
@@ -53,11 +58,10 @@ export async function ensureFormatted(dataDir: string, ensembleId: string): Prom
 export async function prepareStore(
   storage: Storage,
   ensembleId: string,
-  backup?: Uint8Array | string,
+  begin?: Backup,
   onFormerVoters?: (voters: readonly Sid[]) => Promise<void>,
 ): Promise<string> {
   checkName(ensembleId);
-  const begin = backup === undefined ? undefined : readBackup(backup);
   const name = begin === undefined ? ensembleId : restoredName(ensembleId, begin);
   checkUnused(await recovered(storage));
   const restored = begin && restoredFrom(begin);

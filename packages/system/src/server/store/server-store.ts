@@ -6,7 +6,7 @@ import { type Clock, type Disk, realClock } from '@quorate/ports';
 import { borrowing, borrowingLike, type Zxid } from '@quorate/protocol/internal';
 import { MemoryStorage, type Storage, type StoredImage } from '@quorate/server';
 import { CheckedStorage } from '@quorate/zab/internal';
-import { checkNotOvertaken } from '../../apache/import-record.js';
+import { whyOvertaken } from '../../apache/import-record.js';
 import { DamageLog } from '../../logging/damage-log.js';
 import type { Logger } from '../../logging/logger.js';
 import type { CommitNote } from '../../store/commit-note.js';
@@ -141,7 +141,8 @@ export class ServerStore {
     const stored = await recovered(this.#metered);
     const { dataDir, apacheLogDir } = this.#config;
     refuseMachine(stored, dataDir ?? 'the store');
-    if (dataDir !== undefined) await checkNotOvertaken(dataDir, stored, apacheLogDir);
+    const overtaken = dataDir === undefined ? undefined : await whyOvertaken(dataDir, stored, apacheLogDir);
+    if (overtaken !== undefined) throw new Error(overtaken);
     const config = withoutSpentAbandon(stored, recordedConfigs(stored, this.#config), this.#config, this.#log);
     const image = await imageAtStart(this.#metered, stored, config, this.#log);
     this.outranksCallers = await checkSplit(image, config);

@@ -87,6 +87,20 @@ describe('the names that are listed grow with the callers', () => {
   );
 });
 
+it(
+  'a timeout in a long line names the present holder, and not the one that was listed',
+  virtually(async (client) => {
+    const theirs = new Lock(await place.ensemble.connect(), '/l');
+    const [first, second] = [await theirs.acquire(), theirs.acquire()];
+    await rest();
+    const waits = times(20, () => new Lock(client, '/l').acquire({ timeoutMs: 1_000 }).catch((error) => error));
+    await rest();
+    await first.release();
+    const { path } = await second;
+    for (const error of await waits) expect(error).toMatchObject({ holders: [{ path }] });
+  }),
+);
+
 describe.each([3, 60])('in a line of %i waiters of one client', (count) => {
   /** Returns the outcomes so far, and the paths of the line. */
   async function wait(signalOf?: (index: number) => AbortSignal | undefined): Promise<{ outcomes: string[]; paths: string[] }> {

@@ -1,6 +1,6 @@
 /** Counts what the clients of a test ask of their server. */
 import { Client, type Connector } from '@quorate/client';
-import { NAMES_PER_REQUEST } from '../src/parts/znodes.js';
+import { OpCode } from '@quorate/protocol';
 import type { Place } from './virtual-ensemble.js';
 
 export class Traffic {
@@ -22,19 +22,11 @@ export class Traffic {
         onMessage: (message) => {
           if (message.kind === 'reply') {
             this.requests++;
-            this.names += (message.body as { children?: readonly string[] } | undefined)?.children?.length ?? 0;
+            if (message.response?.type === OpCode.getChildren2) this.names += message.response.children.length;
           }
           handler.onMessage(message);
         },
       });
     return Client.connect({ connector: { servers: 1, connect }, clock: this.#place.clock });
-  }
-
-  /** Returns the cost of some work, in requests. */
-  async costOf(work: () => Promise<unknown>): Promise<number> {
-    this.requests = 0;
-    this.names = 0;
-    await work();
-    return this.requests + this.names / NAMES_PER_REQUEST;
   }
 }

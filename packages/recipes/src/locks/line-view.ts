@@ -70,6 +70,15 @@ export class LineView {
     return count;
   }
 
+  /** Returns the first members of the listing that are not known to have left. */
+  front(count: number): Member<string>[] {
+    const firsts = [...this.#standing.values()].flatMap((members) => members.slice(0, count));
+    return firsts
+      .filter(({ name }) => this.hasChild(name))
+      .sort(byNumber)
+      .slice(0, count);
+  }
+
   /** Returns the first and the last member with each word before a number, in their order. */
   endsBefore(number: number): Member<string>[] {
     const ends: Member<string>[] = [];

@@ -54,19 +54,20 @@ export class Waiters {
     this.#read = read;
   }
 
-  get #view(): LineView | undefined {
+  /** The last listing, if it is of the present connection. */
+  get view(): LineView | undefined {
     return this.#latest?.isValid === true ? this.#latest : undefined;
   }
 
   add(place: OwnMember): void {
     this.#own.set(place.name, {});
-    this.#view?.add(place);
+    this.view?.add(place);
   }
 
   /** Deletes the znode of a place. */
   leave(place: OwnMember): Promise<void> {
     const leaving = deleteEphemeral(this.#client, place.path)
-      .then(() => this.#view?.remove(place))
+      .then(() => this.view?.remove(place))
       .finally(() => this.#own.delete(place.name));
     this.#standingOf(place).leaving = leaving;
     return leaving;
@@ -74,7 +75,7 @@ export class Waiters {
 
   /** Returns true if a new place is unlikely to get by with the listings of the others. */
   needsListing(mode: LockMode): boolean {
-    return this.#running === undefined && !this.#isOwn(this.#view?.obstacleBefore(Number.POSITIVE_INFINITY, mode));
+    return this.#running === undefined && !this.#isOwn(this.view?.obstacleBefore(Number.POSITIVE_INFINITY, mode));
   }
 
   /** Sends a listing at once. Nobody has to await it. */
@@ -103,7 +104,7 @@ export class Waiters {
 
   /** Returns what is known without a request, if the place must wait for another of this client. */
   behindOwn(place: OwnMember): Ahead | undefined {
-    const view = this.#view;
+    const view = this.view;
     return view !== undefined && this.#isOwn(view.obstacleBefore(place.number, place.mode)) ? aheadOf(place, view) : undefined;
   }
 
@@ -113,8 +114,8 @@ export class Waiters {
    * @throws RecipeError LOST if the place does not exist any more.
    */
   async look(place: OwnMember, options: CallOptions): Promise<Ahead> {
-    if (this.#running !== undefined && this.#view?.lists(place) !== true) await unlessAborted(this.#running, options);
-    const view = this.#view;
+    if (this.#running !== undefined && this.view?.lists(place) !== true) await unlessAborted(this.#running, options);
+    const view = this.view;
     return view?.lists(place) === true ? aheadOf(place, view) : this.#listFor(place, options);
   }
 
@@ -125,7 +126,7 @@ export class Waiters {
     await untilGone(this.#client, joinPath(this.#directory, obstacle.name), options);
     // The reply follows the event at once.
     if (other?.leaving !== undefined) await unlessAborted(Promise.allSettled([other.leaving]), options);
-    const view = this.#view;
+    const view = this.view;
     if (view === undefined) return this.#listFor(place, options);
     const nearest = view.obstacleBefore(place.number, place.mode);
     if (this.#isOwn(nearest) && nearest?.name !== obstacle.name) return aheadOf(place, view);

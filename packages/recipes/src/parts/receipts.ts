@@ -3,7 +3,7 @@
  * znode whose version shows whether a txn was performed (receipt.ts).
  */
 import type { Client, Operation } from '@quorate/client';
-import type { CreateMode } from '@quorate/protocol';
+import { type CreateMode, Fifo } from '@quorate/protocol/internal';
 import type { ZnodeOptions } from './parents.js';
 import { Receipt } from './receipt.js';
 
@@ -17,7 +17,7 @@ export class Receipts {
   readonly #makeReceipt: () => Receipt;
   readonly #idle: Receipt[] = [];
   readonly #all: Receipt[] = [];
-  readonly #waiting: ((receipt: Receipt) => void)[] = [];
+  readonly #waiting = new Fifo<(receipt: Receipt) => void>();
 
   /** Takes the same arguments as the constructor of `Receipt`. */
   constructor(client: Client, directory: string, directoryMode: CreateMode, options: ZnodeOptions) {

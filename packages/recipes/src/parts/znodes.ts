@@ -9,6 +9,8 @@ export interface Children {
   readonly names: readonly string[];
   /** The last txn that created or deleted a child; 0 if the directory does not exist. */
   readonly pzxid: Zxid;
+  /** Absent if the directory does not exist. */
+  readonly stat?: Stat | undefined;
 }
 
 /** The number of names in a listing that cost about as much as one request for a single znode. */
@@ -23,7 +25,7 @@ const NONE: Children = { names: [], pzxid: NO_ZXID };
 export async function childrenOf(client: Client, directory: string, options?: WatchOptions): Promise<Children> {
   const read = (): ReturnType<Client['getChildren']> => client.getChildren(directory, options);
   const found = await persevere(client, () => readIfExists(client, directory, options, read), options);
-  return found === undefined ? NONE : { names: found.children, pzxid: found.stat.pzxid };
+  return found === undefined ? NONE : { names: found.children, pzxid: found.stat.pzxid, stat: found.stat };
 }
 
 /** Returns the Stat of a znode; undefined if there is none. */

@@ -6,10 +6,10 @@ import type { WaitOptions } from '../parts/deadline.js';
 import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
 import { persevere } from '../parts/persevere.js';
 import { untilChildrenChange } from '../parts/znode-waits.js';
-import { type Children, childrenOf, statOf } from '../parts/znodes.js';
-import { Backlog, type Item, type Listing, type QueueOptions, type Source } from './backlog.js';
+import { childrenOf, statOf } from '../parts/znodes.js';
+import { Backlog, type Item, type QueueOptions, type Source } from './backlog.js';
 import { Delivery } from './delivery.js';
-import { Shortlist } from './shortlist.js';
+import { type Shortlist, shortlistOf } from './shortlist.js';
 
 /**
  * A queue with acknowledgement: each item is delivered at least once.
@@ -44,9 +44,12 @@ export class AckQueue implements AsyncDisposable {
     this.#client = client;
     this.#options = { acl: options.acl };
     this.#claimsPath = joinPath(path, 'claims');
-    this.#shortlist = new Shortlist(client, {
-      isLasting: true,
-      list: async (bounds) => (await this.#listFree(bounds)).free,
+    this.#shortlist = shortlistOf(client, {
+      kind: 'AckQueue',
+      backlog: this.#backlog,
+      isRanked: false,
+      isReady: () => true,
+      listClaims: async () => new Set((await childrenOf(client, this.#claimsPath)).names),
       isFree: (item, bounds) => this.#isFree(item, bounds),
     });
   }
@@ -110,6 +113,7 @@ export class AckQueue implements AsyncDisposable {
         const { data, stat } = await persevere(this.#client, () => this.#client.getData(item.path, options), options);
         const connection = this.#client.connectionSignal;
         throwIfAborted(options.signal);
+        if (this.#shortlist.dropIfOutdated(stat)) return undefined;
         const operation: Operation = { op: 'create', path: claim, mode: CreateMode.EPHEMERAL, ...this.#options };
         const attempt = await this.#countDelivery(item, data, stat, operation);
         await untilLeaseIsGood(this.#client);
@@ -156,8 +160,11 @@ export class AckQueue implements AsyncDisposable {
   }
 
   async #untilWork(options: CallOptions): Promise<void> {
-    const { free, listing, claims } = await this.#listFree(options);
-    if (free.length > 0) return;
+    // The claims come first, as in the shortlist.
+    const claims = await childrenOf(this.#client, this.#claimsPath, options);
+    const listing = await this.#backlog.list(options);
+    const claimed = new Set(claims.names);
+    if (listing.items.some(({ name }) => !claimed.has(name))) return;
     await firstOf(options, [
       (bounds) => this.#backlog.untilChanged(listing, bounds),
       (bounds) => untilChildrenChange(this.#client, this.#claimsPath, claims.pzxid, bounds),
@@ -169,15 +176,6 @@ export class AckQueue implements AsyncDisposable {
     const findClaim = statOf(this.#client, claim, options);
     const [found, isThere] = await Promise.all([findClaim, this.#backlog.has(item, options)]);
     return found === undefined && isThere;
-  }
-
-  async #listFree(options: CallOptions): Promise<{ listing: Listing; claims: Children; free: Item[] }> {
-    // The claims must be read before the items. In the other order, an item that is acknowledged
-    // between the two reads would look free.
-    const claims = await childrenOf(this.#client, this.#claimsPath, options);
-    const listing = await this.#backlog.list(options);
-    const claimed = new Set(claims.names);
-    return { listing, claims, free: listing.items.filter(({ name }) => !claimed.has(name)) };
   }
 }
 

@@ -1,6 +1,6 @@
 /** The part that all queues share: the directory of their items, and the line of takers. */
 import { type CallOptions, type Client, type Data, retryAfterNoNode, throwIfAborted } from '@quorate/client/internal';
-import { CreateMode, checkOptions, checkWhole, joinPath, validatePath, type Zxid } from '@quorate/protocol/internal';
+import { CreateMode, checkOptions, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { Line } from '../locks/line.js';
 import type { OwnMember } from '../locks/line-view.js';
 import { ownData } from '../parts/arguments.js';
@@ -10,8 +10,10 @@ import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
 import { catchUp, standAgain } from '../parts/persevere.js';
 import { Receipts } from '../parts/receipts.js';
 import { RecipeError } from '../parts/recipe-error.js';
+import { Shared } from '../parts/shared.js';
 import { untilChildrenChange } from '../parts/znode-waits.js';
-import { childrenOf, statOf } from '../parts/znodes.js';
+import { type Children, childrenOf, statOf } from '../parts/znodes.js';
+import { Room } from './room.js';
 
 /** The greatest number of items of a queue, unless its options give another. */
 export const ITEMS_MAX = 10_000;
@@ -26,8 +28,8 @@ const LISTED_MAX = 400_000;
 /** Options of a queue. */
 export interface QueueOptions extends ZnodeOptions {
   /**
-   * The greatest number of items; 10,000 if absent. Clients that put items at the same time may
-   * exceed it by one item each.
+   * The greatest number of items; 10,000 if absent. It holds for the puts of one client, however
+   * they overlap. Clients that put at the same time may exceed it by about one item each.
    */
   readonly itemsMax?: number | undefined;
 }
@@ -46,11 +48,9 @@ export interface Item {
 }
 
 /** The items of a queue at some moment. */
-export interface Listing {
+export interface Listing extends Omit<Children, 'names'> {
   /** The items in queue order. */
   readonly items: readonly Item[];
-  /** The last txn that created or deleted an item. */
-  readonly pzxid: Zxid;
 }
 
 /** A source of work, such as a queue. */
@@ -72,6 +72,8 @@ const ITEM = /^(?:item|qn)(\d*)-(\d{10}|-\d{9,10})$/;
  * people who look at them.
  */
 const RANK_DIGITS = 15;
+
+const rooms = new Shared<Room>();
 
 export class Backlog {
   readonly directory: string;
@@ -108,14 +110,15 @@ export class Backlog {
    */
   async put(data: Data, rank: number | undefined, options: CallOptions | undefined, word = 'item'): Promise<void> {
     const own = ownData('data', data);
-    if ((await this.#count(options)) >= this.#itemsMax)
-      throw new RecipeError('FULL', `${this.directory} has ${this.#itemsMax} items or more: wait until some are taken, or raise itemsMax`);
-    throwIfAborted(options?.signal);
     const path = joinPath(this.directory, `${word}${rank === undefined ? '' : String(rank).padStart(RANK_DIGITS, '0')}-`);
-    await retryAfterNoNode(
-      () => this.receipts.commit([{ op: 'create', path, data: own, mode: CreateMode.PERSISTENT_SEQUENTIAL, ...this.#options }]),
-      () => makeZnode(this.#client, this.directory, CreateMode.PERSISTENT, this.#options),
-    );
+    const put = (): Promise<void> =>
+      retryAfterNoNode(
+        () => this.receipts.commit([{ op: 'create', path, data: own, mode: CreateMode.PERSISTENT_SEQUENTIAL, ...this.#options }]),
+        () => makeZnode(this.#client, this.directory, CreateMode.PERSISTENT, this.#options),
+      );
+    const makeRoom = (): Room => new Room((bounds) => this.#count(bounds));
+    if (!(await rooms.during(this.#client, this.directory, makeRoom, (room) => room.fill(this.#itemsMax, put, options))))
+      throw new RecipeError('FULL', `${this.directory} has ${this.#itemsMax} items or more: wait until some are taken, or raise itemsMax`);
   }
 
   /** Waits in line until the source has an item, and takes it. Earlier callers come first. */
@@ -172,9 +175,9 @@ export class Backlog {
 
   /** Returns all items that the server knows. The server may lag behind. */
   async list(options: CallOptions | undefined): Promise<Listing> {
-    const { names, pzxid } = await childrenOf(this.#client, this.directory, options);
-    const items = names.flatMap((name) => this.#parseItem(name));
-    return { items: items.sort((a, b) => a.rank - b.rank || compareSequence(a.number, b.number)), pzxid };
+    const { names, ...directory } = await childrenOf(this.#client, this.directory, options);
+    const items = names.map((name) => this.parseItem(name)).filter((item) => item !== undefined);
+    return { items: items.sort(compareItems), ...directory };
   }
 
   /** Resolves when the items may differ from those in a listing. */
@@ -182,11 +185,16 @@ export class Backlog {
     return untilChildrenChange(this.#client, this.directory, pzxid, options);
   }
 
-  #parseItem(name: string): Item[] {
-    const [, rank, number] = ITEM.exec(name) ?? [];
-    if (rank === undefined) return [];
-    return [{ name, path: joinPath(this.directory, name), rank: Number(rank), number: Number(number) }];
+  /** Returns undefined for a znode that is no item. */
+  parseItem(name: string): Item | undefined {
+    const match = ITEM.exec(name);
+    return match === null ? undefined : { name, path: `${this.directory}/${name}`, rank: Number(match[1]), number: Number(match[2]) };
   }
+}
+
+/** Returns a negative number if `a` is taken before `b`. */
+export function compareItems(a: Item, b: Item): number {
+  return a.rank - b.rank || compareSequence(a.number, b.number);
 }
 
 /**

@@ -17,8 +17,7 @@ const DELAY_MS_MAX = 2 ** 40;
  * A queue whose items can be taken once their time has come, the earliest one first.
  *
  * The client that puts an item computes that time by its wall clock, and the client that takes it
- * compares the time with its own. So the delay is off by the difference between these clocks. Every
- * take lists all items, so the queue is made for some thousands of them.
+ * compares the time with its own. So the delay is off by the difference between these clocks.
  *
  * @example
  * const queue = new DelayQueue(client, '/queues/reminders');
@@ -33,7 +32,7 @@ export class DelayQueue extends TakingQueue {
    * @throws TypeError if an option is wrong.
    */
   constructor(client: Client, path: string, options: QueueOptions = {}) {
-    super(client, path, { ranked: true, msUntilReady: ({ rank }) => Math.max(0, rank - client.clock.wallNow()) }, options);
+    super(client, path, { kind: 'DelayQueue', msUntilReady: ({ rank }) => Math.max(0, rank - client.clock.wallNow()) }, options);
     this.#client = client;
   }
 

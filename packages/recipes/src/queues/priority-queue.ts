@@ -16,8 +16,7 @@ export interface PriorityOptions extends CallOptions {
 
 /**
  * A queue whose items are taken by priority, 0 before 1. Items of one priority are taken in the
- * order in which they were put. Every take lists all items, so the queue is made for some thousands
- * of them.
+ * order in which they were put.
  *
  * @example
  * const queue = new PriorityQueue(client, '/queues/repairs');
@@ -30,7 +29,7 @@ export class PriorityQueue extends TakingQueue {
    * @throws TypeError if an option is wrong.
    */
   constructor(client: Client, path: string, options: QueueOptions = {}) {
-    super(client, path, { ranked: true, msUntilReady: () => 0 }, options);
+    super(client, path, { kind: 'PriorityQueue', msUntilReady: () => 0 }, options);
   }
 
   /**

@@ -33,7 +33,7 @@ export class Queue extends TakingQueue {
    * @throws TypeError if an option is wrong.
    */
   constructor(client: Client, path: string, { sharesItems = false, ...options }: SharedQueueOptions = {}) {
-    super(client, path, { ranked: false, msUntilReady: () => 0 }, options);
+    super(client, path, { kind: 'Queue', msUntilReady: () => 0 }, options);
     this.#word = sharesItems ? 'qn' : 'item';
   }
 

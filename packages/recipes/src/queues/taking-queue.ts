@@ -1,10 +1,11 @@
 /** The common part of the queues whose items are removed when they are taken. */
 import { type CallOptions, type Client, firstOf, isMultiError, pause, throwIfAborted } from '@quorate/client/internal';
+import { briefly } from '../parts/clean-up.js';
 import type { WaitOptions } from '../parts/deadline.js';
 import { persevere } from '../parts/persevere.js';
 import { znodeAt } from '../parts/znodes.js';
 import { Backlog, type Item, type QueueOptions, type Source } from './backlog.js';
-import { Shortlist } from './shortlist.js';
+import { type Shortlist, shortlistOf } from './shortlist.js';
 
 /**
  * The longest wait without a look at the wall clock, in milliseconds. Somebody may set that clock
@@ -14,8 +15,7 @@ const LOOK_MS_MAX = 10_000;
 
 /** The rule that says which items may be taken. */
 interface TakingRule {
-  /** True if an item that is put later may have to be taken earlier. */
-  readonly ranked: boolean;
+  readonly kind: 'Queue' | 'PriorityQueue' | 'DelayQueue';
   /** Returns the time until an item may be taken, in milliseconds; 0 if it may be taken now. */
   msUntilReady(item: Item): number;
 }
@@ -40,9 +40,11 @@ export abstract class TakingQueue implements AsyncDisposable {
     this.backlog = new Backlog(client, path, options);
     this.#client = client;
     this.#rule = rule;
-    this.#shortlist = new Shortlist(client, {
-      isLasting: !rule.ranked,
-      list: (bounds) => this.#listReady(bounds),
+    this.#shortlist = shortlistOf(client, {
+      kind: rule.kind,
+      backlog: this.backlog,
+      isRanked: rule.kind !== 'Queue',
+      isReady: (item) => rule.msUntilReady(item) === 0,
       isFree: (item, bounds) => this.backlog.has(item, bounds),
     });
   }
@@ -80,31 +82,34 @@ export abstract class TakingQueue implements AsyncDisposable {
    * Removes the znodes that this object has left besides the items. The next call creates them
    * again.
    */
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.backlog.receipts.remove();
+  async [Symbol.asyncDispose](): Promise<void> {
+    const { arrivals } = this.#shortlist;
+    await Promise.all([this.backlog.receipts.remove(), arrivals && briefly(this.#client, arrivals.stop())]);
   }
 
   #tryTake(options: CallOptions): Promise<Uint8Array | undefined> {
     const takeItem = async (item: Item): Promise<Uint8Array | undefined> => {
-      const data = (await znodeAt(this.#client, item.path, options))?.data;
+      const found = await znodeAt(this.#client, item.path, options);
       throwIfAborted(options.signal);
-      return data !== undefined && (await this.#removeItem(item)) ? data : undefined;
+      if (found === undefined || this.#shortlist.dropIfOutdated(found.stat)) return undefined;
+      return (await this.#removeItem(item)) ? found.data : undefined;
     };
     return this.#shortlist.take((item) => persevere(this.#client, () => takeItem(item), options), options);
   }
 
   async #untilWork(options: CallOptions): Promise<void> {
+    const { arrivals, first } = this.#shortlist;
+    if (arrivals?.isWatching === true && first !== undefined)
+      return this.#untilReady(first, (bounds) => arrivals.untilNext(bounds), options);
     const listing = await this.backlog.list(options);
-    const ms = listing.items.reduce((least, item) => Math.min(least, this.#rule.msUntilReady(item)), Number.POSITIVE_INFINITY);
-    if (ms === 0) return;
-    const tasks = [(bounds: CallOptions) => this.backlog.untilChanged(listing, bounds)];
-    if (ms < Number.POSITIVE_INFINITY) tasks.push((bounds) => pause(this.#client.clock, Math.min(ms, LOOK_MS_MAX), bounds));
-    await firstOf(options, tasks);
+    return this.#untilReady(listing.items[0], (bounds) => this.backlog.untilChanged(listing, bounds), options);
   }
 
-  async #listReady(options: CallOptions): Promise<Item[]> {
-    const { items } = await this.backlog.list(options);
-    return items.filter((item) => this.#rule.msUntilReady(item) === 0);
+  /** Waits until the time of the first item has come, or until the items have changed. */
+  async #untilReady(first: Item | undefined, untilChanged: (options: CallOptions) => Promise<void>, options: CallOptions): Promise<void> {
+    if (first === undefined) return untilChanged(options);
+    const ms = Math.min(this.#rule.msUntilReady(first), LOOK_MS_MAX);
+    if (ms > 0) await firstOf(options, [untilChanged, (bounds) => pause(this.#client.clock, ms, bounds)]);
   }
 
   /**

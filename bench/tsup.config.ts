@@ -18,6 +18,7 @@ export default defineConfig({
     'locks/recipe': 'bench/src/compare/locks/programs/recipe.ts',
     'locks/one-write': 'bench/src/compare/locks/programs/one-write.ts',
     'locks/peer': 'bench/src/compare/locks/programs/peer.ts',
+    'recipes/callers': 'bench/src/compare/recipes/programs/callers.ts',
     'tasks/coordinator': 'bench/src/compare/tasks/programs/coordinator.ts',
     'tasks/peer': 'bench/src/compare/tasks/programs/peer.ts',
     'tasks/fleet-member': 'bench/src/compare/tasks/programs/fleet-member.ts',

@@ -6,6 +6,7 @@
  *     writes memory …   parts to run; see `RATES`, `MAIN_RATES` and `EVENTS`.
  *                       Default: writes memory lists large start
  *     locks tasks       parts with peers of their own (bench/peers/README.md)
+ *     recipes           Lock, Semaphore and Queue under contention, beside Curator
  *     large             writes of 10 kB and 100 kB. ZooKeeper's logs take tens of GB meanwhile
  *     peak              the peak of a server's memory under writes, and at its next start
  *     cloud             writes whose flushes take 1.5 ms longer; needs gcc
@@ -59,6 +60,7 @@ import { type Load, OUTSTANDING_MAX, SESSIONS_MAX, type Work, works } from './co
 import { isOtherNode, runOnNode } from './compare/other-node.js';
 import { comparePeakMemory } from './compare/peak-memory.js';
 import { compareOnSlowDisks, compareRates, type RateRow } from './compare/rates.js';
+import { compareRecipes } from './compare/recipes/compare-recipes.js';
 import { compareRestart } from './compare/restart.js';
 import { compareSickLeader } from './compare/sick-leader.js';
 import { compareTasks, ROWS } from './compare/tasks/compare-tasks.js';
@@ -102,7 +104,7 @@ const RATES: Parts = {
 const MAIN_RATES = ['locks', 'core', 'creates', 'embedded'];
 
 /** The parts that do not need ZooKeeper. */
-const WITH_OWN_PEERS = ['locks', 'tasks', 'medium', 'weight'];
+const WITH_OWN_PEERS = ['locks', 'recipes', 'tasks', 'medium', 'weight'];
 
 /** The parts that share one table. */
 const EVENTS: Parts = {
@@ -167,6 +169,7 @@ async function compare(): Promise<boolean> {
   if (names.some((name) => name in EVENTS)) contest.printHead('less is better');
   for (const name of names) await EVENTS[name]?.(contest, partOptions);
   if (names.includes('locks')) contest.rows.push(...(await compareLocks(contest.options, locks)));
+  if (names.includes('recipes')) contest.rows.push(...(await compareRecipes(contest.options)));
   if (names.includes('tasks')) contest.rows.push(...(await compareTasks(contest.options, taskOptions)));
   if (names.includes('medium')) contest.rows.push(...(await compareMedium(contest.options)));
   if (names.includes('weight')) contest.rows.push(...(await compareWeight(contest.options)));

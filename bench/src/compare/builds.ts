@@ -14,6 +14,7 @@ const SOURCES = {
   'embedded/stores': 'bench/src/embedded/stores.ts',
   'locks/coordinator': 'bench/src/compare/locks/programs/coordinator.ts',
   'locks/recipe': 'bench/src/compare/locks/programs/recipe.ts',
+  'recipes/callers': 'bench/src/compare/recipes/programs/callers.ts',
   'tasks/coordinator': 'bench/src/compare/tasks/programs/coordinator.ts',
   'machines/replica': 'bench/src/machines/replica.ts',
 } as const;

@@ -10,18 +10,13 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Barrier, type Client, LeaderLatch, LeaderSelector, Lock, Queue, ReadWriteLock, Semaphore } from 'quorate';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { CURATOR_JARS } from '../../../harness/curator.ts';
 import { ServedEnsemble } from '../served-ensemble.ts';
 
 const ROUNDS = 20;
 const PERMITS = 2;
 const MAKERS = ['curator', 'kazoo', 'quorate'];
 const TIMEOUT_MS = 120_000;
-
-/** The jars of Debian's libcurator-recipes-java and its dependencies. */
-const JARS = [
-  ...['curator-recipes', 'curator-framework', 'curator-client', 'zookeeper', 'zookeeper-jute'],
-  ...['guava', 'slf4j-api', 'slf4j-nop', 'netty-all', 'metrics-core', 'snappy-java'],
-].map((name) => `/usr/share/java/${name}.jar`);
 
 interface Line {
   readonly maker: string;
@@ -42,7 +37,7 @@ beforeAll(async () => {
   const client = await served.ensemble.connect();
   await new Barrier(client, '/barrier').set();
   await Promise.all([
-    run('java', ['-cp', JARS.join(':'), join(import.meta.dirname, 'Participant.java'), ...args]),
+    run('java', ['-cp', CURATOR_JARS.join(':'), join(import.meta.dirname, 'Participant.java'), ...args]),
     run('/usr/bin/python3', [join(import.meta.dirname, 'participant.py'), ...args]),
     takePart(client),
   ]);

@@ -64,3 +64,25 @@ test('calls go on at once after one command has dropped a large backlog', async 
   await world.settled(queue.clear('waiting').then(() => queue.add('')));
   expect(world.clock.now() - beganMs).toBeLessThan(1_000);
 });
+
+test('a change costs a worker nothing for the runs that it does not concern', async () => {
+  const world = await World.start();
+  const { queue } = await openQueue(world);
+  const count = 200;
+  const aborted: string[] = [];
+  queue.work(({ id, signal }) => world.sleep(10_000, signal).then(() => signal.aborted && aborted.push(id)), { concurrency: 2 * count });
+  await world.settled(Promise.all(Array.from({ length: count }, (_, at) => queue.add('', { id: `${at}` }))));
+  await world.pass(100);
+
+  const { get } = Map.prototype;
+  const looked = new Set<unknown>();
+  Map.prototype.get = function (key) {
+    const found = get.call(this, key);
+    if (found?.extras?.id !== undefined) looked.add(found.extras.id);
+    return found;
+  };
+  onTestFinished(() => void Object.assign(Map.prototype, { get }));
+  await world.settled(Promise.all([queue.add('', { id: 'new' }), queue.cancel('7')]));
+  await world.pass(100);
+  expect([[...looked].sort(), aborted]).toEqual([['7', 'new'], ['7']]);
+});

@@ -1,6 +1,7 @@
 /** The ids of tasks that were given none. */
 import { SeededRandom } from 'quorate';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { GeneratedIds } from '../../src/coordinator/queues/generated-ids.js';
 import { openQueue } from '../support/queues.js';
 import { World } from '../support/world.js';
 
@@ -30,4 +31,18 @@ test('a generated id names its task for all calls and for the worker', async () 
   queue.work(({ id }) => void seen.push(id));
   await world.pass(100);
   expect(seen).toEqual([first.id]);
+});
+
+test('a running task that was stored without an id is aborted by cancel', async () => {
+  const world = await World.start();
+  const { queue } = await openQueue(world);
+  const next = vi.spyOn(GeneratedIds.prototype, 'next').mockReturnValue(undefined as never);
+  onTestFinished(() => next.mockRestore());
+  const aborted: string[] = [];
+  queue.work(({ id, signal }) => world.sleep(1_000, signal).then(() => signal.aborted && aborted.push(id)), { concurrency: 2 });
+  await world.settled(Promise.all([queue.add(''), queue.add('')]));
+  await world.pass(100);
+  expect(await world.settled(queue.cancel('quorate#2'))).toBe(true);
+  await world.pass(100);
+  expect(aborted).toEqual(['quorate#2']);
 });

@@ -2,11 +2,13 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { checkedController, type OperationResult } from '@quorate/client/internal';
+import { TextMap } from '@quorate/protocol/internal';
 import { listen } from '@quorate/system';
 import fc from 'fast-check';
 import { type Connector, CreateMode, Ensemble, READ_ACL_UNSAFE, ZooKeeperError } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { expectWarnings } from '../../../checks/harness/warnings.ts';
+import { Task } from '../src/coordinator/tasks.js';
 import { type HeldLock, type LockRequestOptions, openCoordinator } from '../src/index.js';
 import { type Member, World } from './support/world.js';
 
@@ -631,4 +633,21 @@ test('begins a new line before the numbers of the old one overflow', async () =>
   await world.settled(world.operator.exists('/quorate/locks/x', { watch: () => atEnd.mockRestore() }));
   const entries = await world.settled(member.coordinator.locks.request('x', () => client.getChildren('/quorate/locks/x')));
   expect(entries.children).toEqual([expect.stringMatching(/@000000000\d$/)]);
+});
+
+test('a request or a query does not look at the holders that cannot concern it', async () => {
+  const world = await World.start();
+  const member = await world.join();
+  const { locks } = member.coordinator;
+  const holds = Array.from({ length: 20 }, (_, at) => [hold(member, `n${at}`), hold(member, 'shared', { mode: 'shared' })]).flat();
+  await world.pass(100);
+  const [checks, walks] = [vi.spyOn(Task.prototype, 'check'), vi.spyOn(TextMap.prototype, Symbol.iterator as never)];
+  const listings = vi.spyOn(TextMap.prototype, 'keys');
+  onTestFinished(() => void vi.restoreAllMocks());
+  const isGranted = (mode: 'shared' | 'exclusive') => world.settled(locks.request('shared', { mode, ifAvailable: true }, Boolean));
+  expect([await isGranted('shared'), await isGranted('exclusive')]).toEqual([true, false]);
+  expect(checks.mock.calls.length).toBeLessThan(5);
+  expect((await world.settled(locks.query({ name: 'n7' }))).held).toHaveLength(1);
+  expect(walks.mock.calls.length + listings.mock.calls.length).toBe(0);
+  for (const { release } of holds) release();
 });

@@ -346,8 +346,13 @@ export class LockQueue {
   /** Returns true if a new request would have to wait for another one of this instance. */
   #isTakenHere(mode: LockMode): boolean {
     if (this.waiting.size >= WAITING_ENTRIES_MAX || this.#holders.size + this.waiting.size >= ENTRIES_MAX) return true;
-    const safeHolders = [...this.#holders].filter(([, { task }]) => task.check()).map(([request]) => request);
-    return [...safeHolders, ...this.waiting].some((other) => mode === 'exclusive' || other.mode === 'exclusive');
+    const excludes = (other: QueuedRequest): boolean => mode === 'exclusive' || other.mode === 'exclusive';
+    // All holders have one mode.
+    for (const [holder, { task }] of this.#holders) {
+      if (!excludes(holder)) break;
+      if (task.check()) return true;
+    }
+    return [...this.waiting].some(excludes);
   }
 
   #isHeldHere({ znode }: LockEntry): boolean {

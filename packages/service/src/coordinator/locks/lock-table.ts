@@ -81,7 +81,8 @@ export class LockTable {
    * @param name the only lock that matters; all locks if undefined.
    */
   async untilEntered(name: string | undefined): Promise<Waiter[]> {
-    const queues = [...this.#queues].filter(([lock]) => (name ?? lock) === lock);
+    const names = name === undefined ? this.#queues.keys() : [name];
+    const queues = [...names].filter((lock) => this.#queues.has(lock)).map((lock) => [lock, this.#queues.get(lock) as LockQueue] as const);
     await Promise.all(queues.map(([, queue]) => queue.untilEntered()));
     return queues.flatMap(([lock, queue]) => Array.from(queue.waiting, (request) => ({ name: lock, queue, request })));
   }

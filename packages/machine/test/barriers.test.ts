@@ -18,3 +18,21 @@ test('a read that waits through a reconnection waits for a new sync', async () =
   log.reconnect('b');
   expect(await run(read)).toBe(1);
 });
+
+test.each([
+  [1_024, [1_024]],
+  [1_025, [1_024, 1]],
+])('%i reads that share a sync are served in turns of %j', async (count, turns) => {
+  const { log, a, run } = three(bank);
+  await run(a.ready());
+  const reads = Promise.all(Array.from({ length: count }, () => a.read(() => served++)));
+  let served = 0;
+  const seen: number[] = [];
+  for (let left = count; left > 0; left -= served, served = 0) {
+    log.clock.step();
+    await new Promise((resolve) => setImmediate(resolve));
+    if (served > 0) seen.push(served);
+  }
+  expect(seen).toEqual(turns);
+  await run(reads);
+});

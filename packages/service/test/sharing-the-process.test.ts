@@ -71,6 +71,16 @@ const RESUMED: Record<string, Cause> = {
   read: (coordinator, task) => coordinator.machine(counter).then((replica) => times(() => replica.read(() => 0).then(task))),
 };
 
+const QUERIED: Record<string, Cause> = {
+  'queries of read': (coordinator, task) => coordinator.machine(counter).then((replica) => times(() => replica.read(task))),
+  async 'queries of follow'(coordinator, task) {
+    const replica = await coordinator.machine(counter);
+    const loops = Array.from({ length: COUNT }, () => replica.follow(({ count }) => count > 0 && [task()]));
+    for (const loop of loops) await loop.next();
+    await Promise.all([...loops.map((loop) => loop.next()), replica.submit('add')]);
+  },
+};
+
 const REPEATED: Record<string, Cause> = {
   'runs of one job': (coordinator, task) => coordinator.job('j', '* * * * * *', task),
   'terms of one leader': (coordinator, task) => coordinator.lead('l', task),
@@ -95,7 +105,7 @@ async function collect<T>(coordinator: Coordinator, cause: Cause, look: () => T)
   return seen.slice(0, COUNT);
 }
 
-test.each(Object.entries({ ...CALLED, ...RESUMED }))('the event loop turns between busy tasks: %s', async (_, cause) => {
+test.each(Object.entries({ ...CALLED, ...RESUMED, ...QUERIED }))('the event loop turns between busy tasks: %s', async (_, cause) => {
   await using coordinator = await openCoordinator('memory', { logger: { info() {}, warn() {}, error() {} } });
   let turns = 0;
   const count = (): void => {

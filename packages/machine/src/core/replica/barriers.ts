@@ -33,9 +33,9 @@ export class Barriers {
     this.#needsSync = this.#calls.length > 0;
   }
 
-  /** Removes and returns the calls that this `sync` serves. */
-  release(tag: number): readonly PendingCall[] {
-    const end = this.#calls.findIndex((waiting) => waiting.tag > tag);
+  /** Removes and returns the first calls that this `sync` serves. */
+  release(tag: number, countMax = Infinity): readonly PendingCall[] {
+    const end = this.#calls.findIndex((waiting, at) => waiting.tag > tag || at === countMax);
     return this.#calls.splice(0, end === -1 ? this.#calls.length : end).map(({ call }) => call);
   }
 

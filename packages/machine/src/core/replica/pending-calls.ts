@@ -1,5 +1,6 @@
 /** The submits and reads of a replica: their limits, their timeouts, and their repetition. */
 import type { Clock, Timer } from '@quorate/ports';
+import type { Steps } from '@quorate/protocol/internal';
 import type { Machine } from '../definition.js';
 import { MachineError } from '../machine-error.js';
 import type { Limits } from '../machine-options.js';
@@ -20,6 +21,8 @@ const TICK_MS = 250;
 /** The number of ticks without an answer before the first repetition, and between later ones. */
 const RETRY_TICKS_MIN = 4;
 const RETRY_TICKS_MAX = 16;
+/** The number of reads that one step lets go on. Their queries run after the turn's last step. */
+const READS_PER_STEP = 256;
 
 interface PendingCallsParts {
   readonly machine: Machine;
@@ -97,9 +100,16 @@ export class PendingCalls {
 
   onSynced(tag: number): void {
     this.#synced = tag;
-    this.#parts.queue.live.addTask(() => {
-      for (const call of this.barriers.release(tag)) resolveCall(call, undefined);
-    });
+    this.#parts.queue.live.add(this.#serveReads(tag));
+  }
+
+  *#serveReads(tag: number): Steps {
+    for (;;) {
+      const calls = this.barriers.release(tag, READS_PER_STEP);
+      for (const call of calls) resolveCall(call, undefined);
+      if (calls.length < READS_PER_STEP) return;
+      yield;
+    }
   }
 
   /** Lets the next turn repeat all that an earlier connection may have lost. */

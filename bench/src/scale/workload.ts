@@ -1,4 +1,7 @@
 /** What the workloads of `npm run bench scale` are made of. */
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { Client, Ensemble } from 'quorate';
 
 /** Steps that run once at a usual size, and once at ten times that. Each step is a row. */
@@ -45,4 +48,20 @@ export async function take(count: number, items: AsyncIterable<unknown>): Promis
   let taken = 0;
   for await (const _ of items) if (++taken === count) return;
   throw new Error(`the loop has ended after ${taken} of ${count} items`);
+}
+
+/** Returns a promise that resolves at the call of `tick` with the number `count`. */
+export function countdown(count: number): { readonly tick: () => void; readonly done: Promise<void> } {
+  let left = count;
+  let end: () => void;
+  const done = new Promise<void>((resolve) => {
+    end = resolve;
+  });
+  return { tick: () => void (--left === 0 && end()), done };
+}
+
+/** Runs a task with an empty folder, and removes that. */
+export async function inFolder(task: (folder: string) => Promise<void>): Promise<void> {
+  const folder = await mkdtemp(join(tmpdir(), 'quorate-bench-'));
+  await task(folder).finally(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }));
 }

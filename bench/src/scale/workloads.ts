@@ -1,5 +1,7 @@
 /** All workloads of `npm run bench scale`, by the names that select them. */
 import { clientWorkloads } from './client.js';
+import { coordinatorWorkloads } from './coordinator.js';
+import { machineWorkloads } from './machines.js';
 import { recipeWorkloads } from './recipes.js';
 import { serverWorkloads } from './server.js';
 import { tableWorkloads } from './tables.js';
@@ -10,6 +12,8 @@ const groups: Readonly<Record<string, Workloads>> = {
   tables: tableWorkloads,
   client: clientWorkloads,
   recipes: recipeWorkloads,
+  coordinator: coordinatorWorkloads,
+  machines: machineWorkloads,
 };
 
 export const workloads: Workloads = Object.fromEntries(

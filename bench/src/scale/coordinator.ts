@@ -43,10 +43,10 @@ async function instances({ coordinator, open, size, measure }: Service): Promise
   );
   await measure('locks.request, 5 times each', () => each(({ locks }) => repeat(5, () => locks.request('one', nothing), 1)));
   const shared = await each((instance) => instance.value('one', schemaOf<number>(), { initial: 0 }));
-  await measure('value.update, once each', () => Promise.all(shared.map((value) => value.update((old) => old + 1))));
+  await measure('value.update, 10 in a row', () => repeat(10, async () => shared[0]?.update((old) => old + 1), 1));
   await measure('queue and queue.work', () => each(async (instance) => (await instance.queue('one')).work(nothing)));
   const queue = await coordinator.queue('one');
-  await measure('queue.run, 20 in a row', () => repeat(20, (i) => queue.run(i), 1));
+  await measure('queue.run, 5 in a row', () => repeat(5, (i) => queue.run(i), 1));
   await measure('limiter.run, once each', () => each((instance) => instance.limiter('one', { atOnce: 1 }).run(nothing)));
   await measure('machine', () => each((instance) => instance.machine(counter)));
   await measure('close', () => each((instance) => instance.close()));

@@ -641,7 +641,7 @@ test('a request or a query does not look at the holders that cannot concern it',
   const { locks } = member.coordinator;
   const holds = Array.from({ length: 20 }, (_, at) => [hold(member, `n${at}`), hold(member, 'shared', { mode: 'shared' })]).flat();
   await world.pass(100);
-  const [checks, walks] = [vi.spyOn(Task.prototype, 'check'), vi.spyOn(TextMap.prototype, Symbol.iterator as never)];
+  const [checks, walks] = [vi.spyOn(Task.prototype, 'check'), vi.spyOn(TextMap.prototype, Symbol.iterator as unknown as 'keys')];
   const listings = vi.spyOn(TextMap.prototype, 'keys');
   onTestFinished(() => void vi.restoreAllMocks());
   const isGranted = (mode: 'shared' | 'exclusive') => world.settled(locks.request('shared', { mode, ifAvailable: true }, Boolean));

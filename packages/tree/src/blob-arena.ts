@@ -9,11 +9,14 @@
  *
  * and up to three bytes more, so that the next one begins at a multiple of four.
  *
- * Invariant: bytes that were written never change. New data make a new blob. If less than half of a
- * chunk is in use, the blobs in use are copied to another chunk, and the chunk is dropped. So data
- * that were returned without copying stay the same for as long as anybody uses them, for example in
- * an answer that is being sent, or in a frozen arena. After that the garbage collector frees the
- * chunk.
+ * Invariant: the blobs of an array never change once it is *lent*: once a part of it was returned
+ * without copying, or a frozen arena shares it. New data then make a new blob. If less than half of
+ * a chunk is in use, the blobs in use are copied to another chunk, and the chunk is dropped. So
+ * lent data stay the same for as long as anybody uses them, for example in an answer that is being
+ * sent. After that the garbage collector frees the chunk.
+ *
+ * In an array that was never lent, new data of about the same size overwrite the old. Only a full
+ * garbage collection frees an old array, and V8 makes one for about every 64 MiB of them.
  *
  * At worst, as many bytes are unused as are in use. Emptying a chunk copies at most 32 KiB. On
  * average no more bytes are copied than written.
@@ -47,6 +50,9 @@ const FIRST_OWN_PLACE = NO_BLOB - OWN_MAX;
  */
 const CHUNKS_MAX = (2 ** 32 - 2 ** 28) >>> PLACE_BITS;
 
+/** The share of its own array that a blob may leave unused after it has shrunk. */
+const UNUSED_SHARE_MAX = 1 / 64;
+
 const OWNER_BYTES = 4;
 const WORD_BYTES = 4;
 /** The length above which `set` copies a name faster than a loop does, in bytes. */
@@ -70,6 +76,7 @@ interface Chunk {
   end: number;
   /** The size of its blobs that are in use, in bytes. */
   live: number;
+  isLent: boolean;
 }
 
 export class BlobArena {
@@ -81,6 +88,8 @@ export class BlobArena {
   /** The blobs that have an array of their own. */
   private own: (Uint8Array | undefined)[] = [];
   private readonly freeOwn: number[] = [];
+  /** True for each of those arrays that is lent. */
+  private isOwnLent: boolean[] = [];
   /** The chunk that is being filled. */
   private open = NO_BLOB;
   // The fields of the blob last passed to `locate`.
@@ -113,9 +122,11 @@ export class BlobArena {
     return blob;
   }
 
-  /** Replaces the data of a znode. That makes a new blob with the same name at another place. */
+  /** Replaces the data of a znode. That may make a new blob with the same name at another place. */
   replaceData(owner: number, data: Uint8Array | null): void {
-    this.locate(this.owners.blobOf(owner));
+    const place = this.owners.blobOf(owner);
+    this.locate(place);
+    if (data !== null && this.overwrite(place, data)) return;
     const { bytes, nameAt, dataAt } = this;
     const blob = this.writeHead(owner, dataAt - nameAt, this.isAscii, data);
     const to = this.nameAt - nameAt;
@@ -125,6 +136,40 @@ export class BlobArena {
     const old = this.owners.blobOf(owner);
     this.owners.moveBlob(owner, blob);
     this.free(old);
+  }
+
+  /** Writes data over those of the blob that was located last. Returns false if it must not. */
+  private overwrite(blob: number, data: Uint8Array): boolean {
+    const { bytes, nameAt, dataAt } = this;
+    const headBytes = varintBytes(data.length + 1);
+    if (this.isLent(blob) || headBytes !== varintBytes(this.dataBytes + 1)) return false;
+    const end = dataAt + data.length;
+    const paddedEnd = sizeOf(end);
+    if (paddedEnd !== sizeOf(dataAt + Math.max(this.dataBytes, 0)) && !this.resize(blob, paddedEnd)) return false;
+    writeVarint(bytes, nameAt - headBytes, data.length + 1);
+    const target = this.bytesOf(blob);
+    target.set(data, dataAt);
+    // The padding goes into snapshots, so it must not keep a part of the old data.
+    for (let at = end; at < paddedEnd; at++) target[at] = 0;
+    return true;
+  }
+
+  /** Changes the size of a blob within its own array. Returns false if no such array suits it. */
+  private resize(blob: number, size: number): boolean {
+    if (!isOwn(blob)) return false;
+    const { buffer } = this.bytesOf(blob);
+    if (size > buffer.byteLength || size < (1 - UNUSED_SHARE_MAX) * buffer.byteLength) return false;
+    this.own[blob - FIRST_OWN_PLACE] = new Uint8Array(buffer, 0, size);
+    return true;
+  }
+
+  private isLent(blob: number): boolean {
+    return isOwn(blob) ? this.isOwnLent[blob - FIRST_OWN_PLACE] !== false : this.chunk(blob >>> PLACE_BITS).isLent;
+  }
+
+  private lend(blob: number): void {
+    if (isOwn(blob)) this.isOwnLent[blob - FIRST_OWN_PLACE] = true;
+    else this.chunk(blob >>> PLACE_BITS).isLent = true;
   }
 
   /** Frees a blob. Its znode must not refer to it any more. */
@@ -143,6 +188,7 @@ export class BlobArena {
 
   /** Returns the data without copying them. These bytes never change. */
   data(blob: number): Uint8Array | null {
+    this.lend(blob);
     this.locate(blob);
     // The constructor is faster than `subarray`.
     return this.dataBytes < 0 ? null : new Uint8Array(this.bytes.buffer, this.bytes.byteOffset + this.dataAt, this.dataBytes);
@@ -171,7 +217,7 @@ export class BlobArena {
     return this.dataAt - this.nameAt;
   }
 
-  /** Returns the name in UTF-8, without copying it. */
+  /** Returns the name in UTF-8, without copying it. New data leave these bytes as they are. */
   nameBytes(blob: number): Uint8Array {
     this.locate(blob);
     return this.bytes.subarray(this.nameAt, this.dataAt);
@@ -227,9 +273,12 @@ export class BlobArena {
    * @param owners the znodes as they are now.
    */
   freeze(owners: BlobOwners): BlobArena {
+    for (const chunk of this.chunks) if (chunk !== undefined) chunk.isLent = true;
+    this.isOwnLent.fill(true);
     const frozen = new BlobArena(owners, this.chunkBytes);
     frozen.chunks = this.chunks.map((chunk) => chunk && { ...chunk });
     frozen.own = this.own.slice();
+    frozen.isOwnLent = this.isOwnLent.slice();
     return frozen;
   }
 
@@ -252,7 +301,10 @@ export class BlobArena {
    */
   *pack(): Generator<Uint8Array> {
     for (const [number, chunk] of this.chunks.entries()) if (chunk !== undefined && chunk.live > 0) yield this.packChunk(number, chunk);
-    for (const bytes of this.own) if (bytes !== undefined) yield bytes;
+    for (const [number, bytes] of this.own.entries()) {
+      this.isOwnLent[number] = true;
+      if (bytes !== undefined) yield bytes;
+    }
   }
 
   private packChunk(number: number, { bytes, end, live }: Chunk): Uint8Array {
@@ -273,23 +325,28 @@ export class BlobArena {
   }
 
   /**
-   * Takes over an array that `pack` has made, without copying it, and gives each blob to its znode.
-   * Returns false if the array is malformed. The arena is then of no use.
+   * Uses an array that `pack` has made, without copying or changing it, and gives each blob to its
+   * znode. Returns false if the array is malformed. The arena is then of no use.
    */
   adopt(bytes: Uint8Array): boolean {
     const number = this.chunks.length;
     const isChunk = bytes.length <= this.chunkBytes && number < this.chunksMax;
-    if (isChunk) this.chunks.push(chunkOf(bytes, bytes.length));
+    if (isChunk) this.chunks.push(chunkOf(bytes, bytes.length, true));
     for (let at = 0; at < bytes.length; ) {
       const owner = this.locateIn(bytes, at);
       const end = at + this.sizeFrom(at);
       const isWhole = this.dataBytes >= -1 && this.dataAt + Math.max(this.dataBytes, 0) <= end && end <= bytes.length;
       if (!isWhole || !this.owners.lacksBlob(owner)) return false;
       if (!isName(bytes, this.nameAt, this.dataAt, this.isAscii)) return false;
-      this.owners.moveBlob(owner, isChunk ? placeOf(number, at) : FIRST_OWN_PLACE + this.own.push(bytes.subarray(at, end)) - 1);
+      this.owners.moveBlob(owner, isChunk ? placeOf(number, at) : this.adoptOwn(bytes.subarray(at, end)));
       at = end;
     }
     return bytes.length > 0;
+  }
+
+  private adoptOwn(bytes: Uint8Array): number {
+    this.isOwnLent.push(true);
+    return FIRST_OWN_PLACE + this.own.push(bytes) - 1;
   }
 
   // Reading
@@ -371,6 +428,7 @@ export class BlobArena {
     const number = this.freeOwn.pop() ?? this.own.length;
     assert(number < OWN_MAX, 'a tree of so many znodes does not fit into memory');
     this.own[number] = new Uint8Array(size);
+    this.isOwnLent[number] = false;
     return FIRST_OWN_PLACE + number;
   }
 
@@ -393,7 +451,7 @@ export class BlobArena {
 
   private newChunk(size: number): number {
     const number = this.freeNumbers.pop() ?? this.chunks.length;
-    this.chunks[number] = chunkOf(new Uint8Array(size), 0);
+    this.chunks[number] = chunkOf(new Uint8Array(size), 0, false);
     return number;
   }
 
@@ -419,8 +477,8 @@ export class BlobArena {
   }
 }
 
-function chunkOf(bytes: Uint8Array, used: number): Chunk {
-  return { bytes, view: new DataView(bytes.buffer, bytes.byteOffset, bytes.length), end: used, live: used };
+function chunkOf(bytes: Uint8Array, used: number, isLent: boolean): Chunk {
+  return { bytes, view: new DataView(bytes.buffer, bytes.byteOffset, bytes.length), end: used, live: used, isLent };
 }
 
 function isOwn(blob: number): boolean {

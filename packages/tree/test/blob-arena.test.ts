@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { BlobArena, type BlobOwners, NO_BLOB } from '../src/blob-arena.js';
 
 /** Sizes up to 128 KiB, spread evenly over the orders of magnitude. */
@@ -74,4 +74,83 @@ test('there may be more large values than chunks', () => {
     return ((data[0] as number) | ((data[1] as number) << 8) | ((data[2] as number) << 16)) !== owner;
   };
   expect(places.findIndex((_place, owner) => isWrong(owner))).toBe(-1);
+});
+
+/** Returns an arena with one znode, and the array in which its data lie, without lending that. */
+function withOne(length: number) {
+  const places = new Map<number, number>();
+  const arena = new BlobArena(ownersOf(places));
+  places.set(0, arena.add(0, '/a', 1, filled(length, 1)));
+  const place = (): number => places.get(0) as number;
+  const where = () => {
+    const { buffer, byteOffset } = arena.nameBytes(place());
+    return { buffer, byteOffset };
+  };
+  const first = where();
+  return { arena, places, place, hasMoved: () => where().buffer !== first.buffer || where().byteOffset !== first.byteOffset };
+}
+
+function filled(length: number, byte: number): Uint8Array {
+  return new Uint8Array(length).fill(byte);
+}
+
+test.each([
+  [100, 100, false],
+  [100, 98, false],
+  [100, 102, true],
+  [100, 97, true],
+  // The length takes a further byte.
+  [126, 127, true],
+  [64_000, 64_003, false],
+  [64_000, 64_004, true],
+  [64_000, 63_000, false],
+  [64_000, 62_999, true],
+])('unread data of %i bytes are replaced by %i (elsewhere: %s)', (before, after, moves) => {
+  const { arena, place, hasMoved } = withOne(before);
+  arena.replaceData(0, filled(after, 2));
+  expect(hasMoved()).toBe(moves);
+  expect(Buffer.compare(arena.data(place()) as Uint8Array, filled(after, 2))).toBe(0);
+  // No byte of the old data is left in the padding.
+  expect(Buffer.concat([...arena.pack()]).equals(Buffer.concat([...packedFresh(after)]))).toBe(true);
+});
+
+function packedFresh(length: number): Iterable<Uint8Array> {
+  const places = new Map<number, number>();
+  const arena = new BlobArena(ownersOf(places));
+  places.set(0, arena.add(0, '/a', 1, filled(length, 2)));
+  return arena.pack();
+}
+
+test('data that shrink step by step do not keep their first array', () => {
+  const { arena, hasMoved } = withOne(64_000);
+  for (const length of [63_400, 62_800]) arena.replaceData(0, filled(length, 2));
+  expect(hasMoved()).toBe(true);
+});
+
+describe.each([100, 100_000])('lent data of %i bytes never change', (length) => {
+  const isUnchanged = (bytes: Uint8Array | null): boolean => Buffer.compare(bytes as Uint8Array, filled(length, 1)) === 0;
+
+  test('after a read', () => {
+    const { arena, place } = withOne(length);
+    const read = arena.data(place());
+    arena.replaceData(0, filled(length, 2));
+    expect(isUnchanged(read)).toBe(true);
+  });
+
+  test('in a frozen arena', () => {
+    const { arena, places, place } = withOne(length);
+    const [frozen, placeThen] = [arena.freeze(ownersOf(new Map(places))), place()];
+    arena.replaceData(0, filled(length, 2));
+    expect(isUnchanged(frozen.data(placeThen))).toBe(true);
+  });
+
+  test.each(['packed', 'adopted'])('in arrays that were %s', (way) => {
+    const { arena } = withOne(length);
+    const packed = [...arena.pack()];
+    const before = Buffer.concat(packed);
+    const copy = new BlobArena(ownersOf(new Map()));
+    for (const bytes of packed) copy.adopt(bytes);
+    (way === 'packed' ? arena : copy).replaceData(0, filled(length, 2));
+    expect(Buffer.concat(packed).equals(before)).toBe(true);
+  });
 });

@@ -1,4 +1,4 @@
-/** The arrays and calls that a store's appends pass to its files. */
+/** The arrays and calls that a store's appends and snapshots pass to its files. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -87,4 +87,48 @@ test.each([
   // After a failure, the store would not try a second time.
   expect(Math.min(resize.mock.calls.length, 2)).toBe(isSparse ? 2 : 0);
   expect([damage, runs.flatMap(({ payloads }) => payloads.map(({ length }) => length))]).toEqual([undefined, sizes.slice(30)]);
+});
+
+/** The pieces of a snapshot that needs many writes and reads. */
+const PIECES = Array.from({ length: 20 }, (_, index) => new Uint8Array(100_000).fill(index + 1));
+
+/** Saves that snapshot, and verifies it after a restart. */
+async function saveSnapshot(change?: Change): Promise<void> {
+  const { storage, folder } = await appendAll(change, false, [1]);
+  expect(await new Promise((resolve) => storage.saveSnapshot(makeZxid(1, 1), PIECES, resolve))).toBeUndefined();
+  storage.close();
+  const { snapshot } = (await openStore(undefined, folder)).image as StoredImage;
+  expect(Buffer.concat(snapshot?.pieces ?? []).equals(Buffer.concat(PIECES))).toBe(true);
+}
+
+test('a snapshot is written from one array, and read back into two', async () => {
+  using write = vi.spyOn(OrderedFile.prototype, 'write');
+  using readInto = vi.spyOn(OrderedFile.prototype, 'readInto');
+  await saveSnapshot();
+  const arraysOf = (calls: readonly (readonly [number, Uint8Array, unknown])[]): number =>
+    new Set(calls.filter(([, { length }]) => length > 30_000).map(([, { buffer }]) => buffer)).size;
+  expect([arraysOf(write.mock.calls), arraysOf(readInto.mock.calls)]).toEqual([1, 2]);
+});
+
+test('a `write` that a user has replaced may keep the arrays of a snapshot', async () => {
+  const kept: (readonly [given: Uint8Array, copy: Buffer])[] = [];
+  await saveSnapshot((file) => {
+    const write = file.write.bind(file);
+    file.write = (offset, bytes, done) => {
+      if (bytes.length > 30_000) kept.push([bytes, Buffer.from(bytes)]);
+      write(offset, bytes, done);
+    };
+  });
+  expect(kept.length).toBeGreaterThan(PIECES.length);
+  expect(kept.every(([given, copy]) => copy.equals(given) && given.buffer.byteLength === given.length)).toBe(true);
+});
+
+test('a `read` that a user has replaced sees how a snapshot is read back', async () => {
+  using readInto = vi.spyOn(OrderedFile.prototype, 'readInto');
+  const { open } = FileDisk.prototype;
+  using _ = vi.spyOn(FileDisk.prototype, 'open').mockImplementation(function (this: FileDisk, name, done) {
+    open.call(this, name, (file) => done(file instanceof Error ? file : Object.assign(file, { read: file.read.bind(file) })));
+  });
+  await saveSnapshot();
+  expect(readInto).not.toHaveBeenCalled();
 });

@@ -1,4 +1,4 @@
-import type { Disk, LogFile } from '@quorate/ports/internal';
+import type { Answered, Disk, LogFile } from '@quorate/ports/internal';
 import { borrowingLike } from '@quorate/protocol/internal';
 
 export interface DiskMeter {
@@ -17,13 +17,16 @@ export function meteredDisk(disk: Disk, { onBytes, onFlush }: DiskMeter): Disk {
       done(result as T);
     };
   };
+  const counted =
+    (done: Answered<Uint8Array>): Answered<Uint8Array> =>
+    (result) => {
+      if (!(result instanceof Error)) onBytes?.(result.length);
+      done(result);
+    };
   const metered = (file: LogFile): LogFile => ({
     size: (done) => file.size(done),
-    read: (offset, length, done) =>
-      file.read(offset, length, (result) => {
-        if (!(result instanceof Error)) onBytes?.(result.length);
-        done(result);
-      }),
+    read: (offset, length, done) => file.read(offset, length, counted(done)),
+    readInto: file.readInto && ((offset, bytes, done) => file.readInto?.(offset, bytes, counted(done))),
     write: (offset, bytes, done) => file.write(offset, bytes, done),
     writeDurably: file.writeDurably && ((write, done) => file.writeDurably?.(write, timed(done))),
     resize: file.resize && ((length, done) => file.resize?.(length, done)),

@@ -65,6 +65,10 @@ export class OrderedFile implements LogFile {
     });
   }
 
+  readInto(offset: number, bytes: Uint8Array, done: Answered<Uint8Array>): void {
+    this.#call<Uint8Array>(done, (callback) => this.#readInto(bytes, 0, offset, callback));
+  }
+
   #readInto(bytes: Uint8Array, filled: number, offset: number, callback: Callback<Uint8Array>): void {
     this.#owner.calls.call(
       { name: 'read', args: [this.#descriptor, offset + filled], bytes: bytes.subarray(filled) },

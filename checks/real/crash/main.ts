@@ -7,8 +7,9 @@
  *     --trace         checks the order of system calls instead; needs Linux and strace
  *     --mutants       injects bugs, which must all be found; also works with --trace
  *
- * Exits with 1 if an acknowledged write is lost, a counter decreases, a session expires, a server
- * does not recover, or the trees differ. Exits with 2 if the command line is invalid.
+ * Exits with 1 if an acknowledged write is lost, a value of 0 B to 900 kB reads wrongly, a counter
+ * decreases, a session expires, a server does not recover, or the trees differ. Exits with 2 if the
+ * command line is invalid.
  */
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
@@ -50,10 +51,11 @@ async function crash(program: string, plan: Plan): Promise<RoundsResult> {
 
 async function tryServers(program: string, plan: Plan): Promise<boolean> {
   const result = await crash(program, plan);
-  const { rounds, acknowledged, unknown, restartsMs, faults, hash } = result;
+  const { rounds, acknowledged, unknown, ledgerWrites, restartsMs, faults, hash } = result;
   const times = restartsMs.toSorted((a, b) => a - b);
   const at = (share: number): string => `${Math.round(times[Math.floor(share * (times.length - 1))] ?? 0)}`;
   console.log(`seed ${plan.seed}: ${rounds} rounds, ${acknowledged} writes acknowledged, ${unknown} unknown`);
+  console.log(`${ledgerWrites} further writes had values from 0 B to 900 kB`);
   console.log(`${times.length} restarts until served: median ${at(0.5)} ms, 99 % ${at(0.99)} ms, longest ${at(1)} ms`);
   if (hash !== undefined) console.log(`all trees: ${hash}`);
   for (const fault of faults) console.log(`WRONG in round ${rounds + 1}: ${fault}`);

@@ -30,8 +30,19 @@ export const FLUSH_MUTANTS: readonly Mutant[] = [
   }),
 ];
 
-/** Bugs that SIGKILL reveals. */
+/** Bugs that the rounds of SIGKILL reveal. */
 export const MUTANTS: readonly Mutant[] = [
+  // All trees stay equal and right. Only a reply of the ledger reveals this bug.
+  mutant('reuse-lent-data', 'new data overwrite those of a reply that waits to be sent', {
+    file: 'packages/tree/src/blob-arena.ts',
+    find: 'this.lend(blob);',
+    replace: '',
+  }),
+  mutant('reuse-large-packet', 'a large packet stays in the buffer that receives the next one', {
+    file: 'packages/zab/src/wire/byte-queue.ts',
+    find: 'const taken = this.#bytes.slice(this.#head, this.#head + count);',
+    replace: "const taken = this.#bytes[count > 64 * 1024 ? 'subarray' : 'slice'](this.#head, this.#head + count);",
+  }),
   mutant(
     'write-behind',
     'a write to the log completes before it reaches the kernel',

@@ -8,6 +8,7 @@
  *     locks tasks       parts with peers of their own (bench/peers/README.md)
  *     recipes           Lock, Semaphore and Queue under contention, beside Curator
  *     large             writes of 10 kB and 100 kB. ZooKeeper's logs take tens of GB meanwhile
+ *     zab               Zab alone with txns of 1 kB, beside batched etcd/raft; needs Go
  *     peak              the peak of a server's memory under writes, and at its next start
  *     cloud             writes whose flushes take 1.5 ms longer; needs gcc
  *     sick              a leader whose flushes hang or take 2 s; needs gcc
@@ -66,6 +67,7 @@ import { compareSickLeader } from './compare/sick-leader.js';
 import { compareTasks, ROWS } from './compare/tasks/compare-tasks.js';
 import { QUEUES } from './compare/tasks/entrants.js';
 import { compareWeight } from './compare/weight/compare-weight.js';
+import { compareZab } from './compare/zab-alone.js';
 
 interface PartOptions {
   readonly znodes: number;
@@ -104,7 +106,7 @@ const RATES: Parts = {
 const MAIN_RATES = ['locks', 'core', 'creates', 'embedded'];
 
 /** The parts that do not need ZooKeeper. */
-const WITH_OWN_PEERS = ['locks', 'recipes', 'tasks', 'medium', 'weight'];
+const WITH_OWN_PEERS = ['locks', 'recipes', 'tasks', 'medium', 'zab', 'weight'];
 
 /** The parts that share one table. */
 const EVENTS: Parts = {
@@ -171,6 +173,7 @@ async function compare(): Promise<boolean> {
   if (names.includes('locks')) contest.rows.push(...(await compareLocks(contest.options, locks)));
   if (names.includes('recipes')) contest.rows.push(...(await compareRecipes(contest.options)));
   if (names.includes('tasks')) contest.rows.push(...(await compareTasks(contest.options, taskOptions)));
+  if (names.includes('zab')) contest.rows.push(...(await compareZab(contest.options)));
   if (names.includes('medium')) contest.rows.push(...(await compareMedium(contest.options)));
   if (names.includes('weight')) contest.rows.push(...(await compareWeight(contest.options)));
   if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(contest.rows, undefined, 2)}\n`);

@@ -20,11 +20,17 @@ const RAFT_PACKAGES = ['@coaty/consensus.raft@1.0.0', 'skiff-algorithm@0.8.2'];
 
 /** Starts the available peers, and prints how to get the others. */
 export async function findPeers(): Promise<Contestant[]> {
-  const commands: string[][] = [];
-  if (buildGo('etcd-raft', 'golang-etcd-server-dev'))
-    for (const variant of ['plain', 'encoded', 'batched']) commands.push([`${built}etcd-raft`, variant]);
-  if (installPackages(RAFT_PACKAGES, peersFolder))
-    for (const peer of ['coaty-raft', 'skiff']) commands.push([process.execPath, `${built}peers/${peer}.js`, peersFolder]);
+  const etcdRaft = await startEtcdRaft(['plain', 'encoded', 'batched']);
+  const ofNpm = installPackages(RAFT_PACKAGES, peersFolder) ? ['coaty-raft', 'skiff'] : [];
+  return [...etcdRaft, ...(await startPeers(ofNpm.map((peer) => [process.execPath, `${built}peers/${peer}.js`, peersFolder])))];
+}
+
+/** Starts these variants of etcd/raft, or prints how to get it. */
+export function startEtcdRaft(variants: readonly ('plain' | 'encoded' | 'batched')[]): Promise<Contestant[]> {
+  return startPeers(buildGo('etcd-raft', 'golang-etcd-server-dev') ? variants.map((variant) => [`${built}etcd-raft`, variant]) : []);
+}
+
+async function startPeers(commands: readonly (readonly string[])[]): Promise<Contestant[]> {
   const peers = await Promise.all(commands.map(([command = '', ...args]) => startPeer(command, args)));
   return peers.filter((peer) => peer !== undefined);
 }

@@ -99,7 +99,7 @@ function toyCommits(count: number, payload: Uint8Array): number {
 }
 
 /** etcd/raft shares its payloads, as `copyBytes: false` does. */
-const zab = (copyBytes: boolean): Contestant => ({
+export const zab = (copyBytes: boolean): Contestant => ({
   name: copyBytes ? '@quorate/zab' : '@quorate/zab with copyBytes: false',
   measure: async (bytes, outstanding, timeMs) => {
     const clock = new VirtualClock();

@@ -55,7 +55,7 @@ export const MUTANTS: readonly Mutant[] = [
     if (['QREC', 'QNOT'].includes(String.fromCharCode(...bytes.subarray(0, 4)))) {
       const copy = Uint8Array.from(bytes);
       setTimeout(() => this.#owner.calls.call({ name: 'write', args: [this.#descriptor, offset], bytes: copy }, () => {}), 50);
-      return process.nextTick(callback, null);
+      return process.nextTick(callback, null, false);
     }`,
     },
     // A server that misses its last write in a file takes the file for overwritten, and stops.

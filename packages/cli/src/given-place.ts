@@ -1,11 +1,12 @@
 /** Parses the place that a command is given. It may be whatever `openCoordinator` takes. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type DirectoryPlace, directoryOf, directoryPlace } from '@quorate/embedded/internal';
 import type { InstanceAccess } from '@quorate/node';
 import { lenientFileText, pemText } from '@quorate/protocol/internal';
 import { looksLikePath } from '@quorate/system/internal';
 import { checkDirectory } from './given-directory.js';
+import { readSmallFile } from './given-file.js';
 import { type Io, UsageError } from './io.js';
 
 export const PLACE_HELP = `PLACE is where the servers run:
@@ -102,7 +103,7 @@ function protectionOf(values: AccessValues): Pick<InstanceAccess, 'secret' | 'tl
 
 function read(file: string): Buffer {
   try {
-    return readFileSync(file);
+    return readSmallFile(file);
   } catch (error) {
     throw new UsageError(`${file} cannot be read: ${(error as Error).message}`, { cause: error });
   }

@@ -1,7 +1,6 @@
 /** `quorate shell`: a zkCli.sh built on our client. Runs one command, or reads many. */
 
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { createInterface, type Interface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { type Client, isFinal, LoginError, onAbort, onEnd } from '@quorate/client/internal';
@@ -9,10 +8,12 @@ import { printable } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { fileText } from '@quorate/protocol/internal';
 import { closeSession, openSession, REACH_HELP, type ReachValues, reach, reachOptions } from './given-client.js';
+import { readSmallFile } from './given-file.js';
 import { givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, isTerminal, UsageError, writeLines } from './io.js';
 import { type Answer, type Command, commands } from './shell-commands.js';
 import { complete } from './shell-completion.js';
+import { linesOf } from './shell-lines.js';
 import { errorText, eventText } from './shell-text.js';
 import { wordsOf } from './shell-words.js';
 
@@ -52,6 +53,8 @@ const SESSION_TIMEOUT_MS = 30_000;
 /** The logger of the shell's client. The shell reports the states of its session itself. */
 const SILENT = { info() {}, warn() {}, error() {} };
 const HISTORY_LINES = 1_000;
+/** The bytes of a line that the history keeps. */
+const HISTORY_LINE_BYTES = 4_096;
 
 /** The line that the shell prints when its connection changes. */
 const STATE_TEXTS = {
@@ -147,18 +150,24 @@ class Shell {
    * failed command.
    */
   async runLines(): Promise<ExitCode> {
-    const lines = this.#openLines();
-    const end = (): void => lines.close();
+    const { stdin, stdout } = this.#io;
+    const terminal = isTerminal(stdin) && isTerminal(stdout) ? this.#openTerminal() : undefined;
+    let isOver = false;
+    const end = (): void => {
+      isOver = true;
+      if (terminal === undefined) stdin.destroy();
+      else terminal.close();
+    };
     // The loop must begin before the lines are closed, or it would never end.
-    const loop = lines[Symbol.asyncIterator]();
-    this.#prompt(lines);
+    const loop = terminal?.[Symbol.asyncIterator]() ?? linesOf(stdin);
+    this.#prompt(terminal);
     const stops = [onAbort(this.#io.stop, end), onEnd(this.#client, end)];
     for await (const line of loop) {
-      if (!(await this.#runLine(line))) break;
-      this.#prompt(lines);
+      if (isOver || !(await this.#runLine(line))) break;
+      this.#prompt(terminal);
     }
     for (const stop of stops) stop();
-    lines.close();
+    end();
     // A user at a terminal has already seen the failures.
     if (!isFinal(this.#client.state)) return isTerminal(this.#io.stdin) ? ExitCode.OK : this.#failure;
     this.#printLine(this.#io.stderr, `the session has ended: ${this.#client.state}${this.#loginFailure}`);
@@ -171,13 +180,12 @@ class Shell {
     return reason instanceof LoginError || reason?.cause instanceof LoginError ? `: ${reason.message}` : '';
   }
 
-  #openLines(): Interface {
+  #openTerminal(): Interface {
     const { stdin, stdout } = this.#io;
-    const terminal = isTerminal(stdout);
     return createInterface({
       input: stdin,
-      ...(terminal && { output: stdout }),
-      terminal,
+      output: stdout,
+      terminal: true,
       historySize: HISTORY_LINES,
       completer: (line: string, done: (error: null, result: [string[], string]) => void) => {
         complete(this.#client, line).then(
@@ -188,8 +196,8 @@ class Shell {
     });
   }
 
-  #prompt(lines: Interface): void {
-    if (!lines.terminal) return;
+  #prompt(lines: Interface | undefined): void {
+    if (lines === undefined) return;
     lines.setPrompt(`[zk: ${this.#options.where}(${this.#client.state}) ${this.#history.length}] `);
     lines.prompt();
   }
@@ -208,7 +216,7 @@ class Shell {
     if (name === undefined) return true;
     if (name === 'quit' || name === 'exit' || name === 'close') return false;
     // Keep credentials out of the history.
-    this.#history.push(name === 'addauth' ? `addauth ${words[1] ?? ''} …` : line.trim());
+    this.#history.push(name === 'addauth' ? `addauth ${words[1] ?? ''} …` : shortened(line.trim()));
     if (this.#history.length > HISTORY_LINES) this.#history.shift();
     if (name === 'help') this.#printLine(this.#io.stdout, helpText());
     else if (name === 'history') this.#printLine(this.#io.stdout, this.#history.map((each, index) => `${index} - ${each}`).join('\n'));
@@ -240,7 +248,7 @@ class Shell {
       values: values as Readonly<Record<string, string | boolean | undefined>>,
       args: positionals,
       shown: isTerminal(this.#io.stdout) ? printable : String,
-      readFile: async (path) => fileText(await readFile(path), path),
+      readFile: async (path) => fileText(readSmallFile(path), path),
       onEvent: (event) => this.#showAnswer({ text: eventText(event), json: { event } }),
     });
   }
@@ -274,6 +282,12 @@ function parsed(words: readonly string[], options: NonNullable<Command['options'
   } catch (error) {
     throw new UsageError(`${(error as Error).message}\n${usage}`);
   }
+}
+
+/** Returns a copy of the beginning of a line. A slice would keep the whole line in memory. */
+function shortened(line: string): string {
+  const bytes = Buffer.from(line);
+  return bytes.toString('utf8', 0, HISTORY_LINE_BYTES) + (bytes.length > HISTORY_LINE_BYTES ? ' …' : '');
 }
 
 function helpText(): string {

@@ -1,16 +1,19 @@
 /** `quorate export-tree` and `quorate import-tree`: a subtree of any ZooKeeper as JSON. */
-import { readFile } from 'node:fs/promises';
-import { buffer } from 'node:stream/consumers';
+import { createReadStream } from 'node:fs';
 import { parseArgs } from 'node:util';
 import type { Client } from '@quorate/client';
+import { Backlog, memoryLimits, realClock } from '@quorate/ports/internal';
 import { pathFault } from '@quorate/protocol';
 import { closeSession, openSession, REACH_HELP, type Reached, reach, reachOptions } from './given-client.js';
+import { readExport } from './given-file.js';
 import { givenPlace, PLACE_HELP } from './given-place.js';
 import { ExitCode, type Io, UsageError, writeLines } from './io.js';
 import { keepOutputPrivate } from './private-output.js';
 
 const ZNODES_MAX = 1_000_000;
 const BYTES_MAX = 128 * 2 ** 20;
+/** The heap of an exported znode, without its path and its data. */
+const ZNODE_BYTES = 150;
 
 export const EXPORT_TREE_HELP = `quorate export-tree PLACE PATH [options]: writes a subtree to standard output, as JSON
 
@@ -44,7 +47,16 @@ export async function exportTree(args: readonly string[], io: Io): Promise<ExitC
   checkPath(path);
   keepOutputPrivate(io);
   const { exportSubtree, exportText } = await import('./dashboard-parts.js');
-  const options = { znodesMax: ZNODES_MAX, bytesMax: BYTES_MAX, keepsDigests: true, signal: io.stop };
+  const held = new Backlog(realClock);
+  using _release = { [Symbol.dispose]: () => held.add(-held.bytes) };
+  const onRead = (bytes: number): void => {
+    held.add(ZNODE_BYTES + bytes);
+    if (held.isFull())
+      throw new Error(
+        `${path} is too large for the memory of this process: export its parts, or raise --max-old-space-size in NODE_OPTIONS`,
+      );
+  };
+  const options = { znodesMax: ZNODES_MAX, bytesMax: BYTES_MAX, keepsDigests: true, signal: io.stop, onRead };
   await using reached = await reach(givenPlace(where, { values, io, bareName: 'host' }), values, io);
   const subtree = await withClient(reached, io, (client) => {
     const read = (outer: Client) => exportSubtree(client, path, { ...options, outer });
@@ -68,7 +80,8 @@ export async function importTree(args: readonly string[], io: Io): Promise<ExitC
   const { overwrite = false, 'dry-run': dryRun = false } = values;
   checkPath(path);
   const { importSubtree, parseExport } = await import('./dashboard-parts.js');
-  const subtree = parseExport(await (file === '-' ? buffer(io.stdin) : readFile(file)), file === '-' ? 'the input' : file);
+  const [input, name] = file === '-' ? [io.stdin, 'the input'] : [createReadStream(file), file];
+  const subtree = parseExport(await readExport(input, name, memoryLimits()), name);
   const options = { znodesMax: ZNODES_MAX, overwrite, dryRun, signal: io.stop };
   await using reached = await reach(givenPlace(where, { values, io, bareName: 'host' }), values, io);
   const { created, changed, unchanged } = await withClient(reached, io, (client) => importSubtree(client, path, subtree, options));

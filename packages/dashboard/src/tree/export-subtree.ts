@@ -17,6 +17,8 @@ export interface ExportOptions {
   readonly keepsDigests: boolean;
   /** True if the server lists children in pages, so that a list can end at the limit. */
   readonly hasPages?: boolean;
+  /** Gets the size of each znode, and may end the export by an error. */
+  readonly onRead?: (bytes: number) => void;
   /** A client of the same servers without the chroot, if the client has one. */
   readonly outer?: Client | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -40,7 +42,7 @@ interface Entry {
 export async function exportSubtree(
   client: Client,
   top: string,
-  { znodesMax, bytesMax, keepsDigests, hasPages = false, outer = client, signal }: ExportOptions,
+  { znodesMax, bytesMax, keepsDigests, hasPages = false, outer = client, onRead, signal }: ExportOptions,
 ): Promise<Subtree> {
   const options = { signal };
   const tooLarge = (limit: string): ApiError =>
@@ -102,6 +104,7 @@ export async function exportSubtree(
     if (data === null) nullData.push(path);
     bytes += path.length + (data?.length ?? 0);
     if (bytes > bytesMax) throw tooLarge(`${bytesMax} bytes`);
+    onRead?.(path.length + (data?.length ?? 0));
     const names = stat.numChildren === 0 ? undefined : await unless('NO_NODE', list(path));
     const znode = { path, ...dataFields(data), ...(!isOpen(acl) && { acl: entriesOf(acl) }) };
     // The counter must cover the children that were created until they were listed.

@@ -3,7 +3,7 @@ import { Cron } from 'croner';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DAY_MS, drawSpec, HOUR_MS, nextChange, timesOf, ZONES } from '../../../checks/harness/cron-oracle.ts';
-import { Schedules } from '../src/cron/schedules.js';
+import { EXPRESSION_LENGTH_MAX, Schedules } from '../src/cron/schedules.js';
 
 const schedules = new Schedules();
 
@@ -75,4 +75,10 @@ test.each([
 ])('%s, as Spring and Quartz write it, is %s', (theirs, ours) => {
   const [afterMs, throughMs] = [Date.UTC(2027, 0, 1), Date.UTC(2027, 1, 2)];
   expect(timesBetween(theirs, 'UTC', afterMs, throughMs)).toEqual(timesBetween(ours, 'UTC', afterMs, throughMs));
+});
+
+test('an expression has a limit on its length', () => {
+  const ofLength = (length: number): string => `${'0,'.repeat(2_000)}0 3 * * *`.padEnd(length);
+  expect(() => schedules.of(ofLength(EXPRESSION_LENGTH_MAX), 'UTC')).not.toThrow();
+  expect(() => schedules.of(ofLength(EXPRESSION_LENGTH_MAX + 1), 'UTC')).toThrow(/has 4097 characters, and may have 4096: write ranges/);
 });

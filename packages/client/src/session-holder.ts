@@ -4,9 +4,10 @@
  * `Client` extends this class. It adds the requests to the servers.
  */
 
-import { type Clock, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
-import { type AuthRequest, checkOptionsObject, checkSignal, encodeUtf8, FRAME_BYTES_MAX } from '@quorate/protocol/internal';
+import { Backlog, type Clock, FULL_BACKLOG, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
+import { type AuthRequest, checkOptionsObject, checkSignal, encodeUtf8, FRAME_BYTES_MAX, ZooKeeperError } from '@quorate/protocol/internal';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
+import { BYTES_OF } from './calls/call-memory.js';
 import { warnOfUnknown } from './calls/ignored-options.js';
 import { readableSession } from './calls/readable.js';
 import { retryRule } from './calls/retries.js';
@@ -72,6 +73,7 @@ export abstract class SessionHolder {
   readonly #releaseConnector: (() => void) | undefined;
   /** True if the option `sessionTimeoutMs` was given. */
   readonly #reportsShortSession: boolean;
+  #callers: Backlog | undefined;
   #closed: Promise<void> | undefined;
 
   /**
@@ -126,6 +128,30 @@ export abstract class SessionHolder {
 
   get state(): ClientState {
     return this.#machine.state;
+  }
+
+  /**
+   * @internal Runs a function whose calls, up to its first `await`, no lack of memory refuses. They
+   * may be the ones that free some. The library must have counted the work that they belong to.
+   */
+  asOwn<T>(makeCalls: () => T): T {
+    const { isOwn } = this.dispatch;
+    this.dispatch.isOwn = true;
+    try {
+      return makeCalls();
+    } finally {
+      this.dispatch.isOwn = isOwn;
+    }
+  }
+
+  /** @internal The backlog in which callers count who wait without a request; none for our own. */
+  get callers(): Backlog | undefined {
+    return this.dispatch.isOwn ? undefined : (this.#callers ??= new Backlog(this.clock));
+  }
+
+  /** @internal Treats all later calls as `asOwn` does, because no application gets this client. */
+  keepAsOwn(): void {
+    this.dispatch.isOwn = true;
   }
 
   /** @internal */
@@ -230,13 +256,21 @@ export abstract class SessionHolder {
    * @throws the reason of the signal.
    */
   async connected(options?: CallOptions): Promise<void> {
-    await waitFor<void>(signalOf(options, takes('connected')), (resolve, reject) => {
+    const signal = signalOf(options, takes('connected'));
+    const backlog = this.state === 'CONNECTING' ? this.callers : undefined;
+    if (backlog?.isFull() === true) throw new ZooKeeperError('THROTTLED_OP', `connected: THROTTLED_OP, ${FULL_BACKLOG}`);
+    await waitFor<void>(signal, (resolve, reject) => {
       const settle = (state: ClientState): void => {
         if (isConnected(state)) resolve();
         else if (isFinal(state)) reject(endedError(state, this.disconnectReason));
       };
       settle(this.state);
-      return this.onState(settle);
+      const ignoreStates = this.onState(settle);
+      backlog?.add(BYTES_OF.connected);
+      return () => {
+        ignoreStates();
+        backlog?.add(-BYTES_OF.connected);
+      };
     }).catch((error) => Promise.reject(explainAbort(error, this.disconnectReason)));
   }
 

@@ -54,7 +54,7 @@ const calls: Record<string, () => unknown> = {
 
 describe('an option that does not exist', () => {
   test('every method of a client is in the table of this test', () => {
-    const own = ['constructor', 'onState', 'unwatch'];
+    const own = ['constructor', 'onState', 'unwatch', 'asOwn', 'keepAsOwn'];
     const methods = [Client.prototype, Object.getPrototypeOf(Client.prototype) as object].flatMap((prototype) =>
       Object.entries(Object.getOwnPropertyDescriptors(prototype)).flatMap(([name, { value }]) =>
         typeof value === 'function' ? [name] : [],

@@ -5,7 +5,9 @@
  * creator of a call learns its outcome through its two methods. Invariant: exactly one of `onReply`
  * and `onFailure` is called, once.
  */
+import type { Backlog } from '@quorate/ports/internal';
 import type { ErrorName, ReplyMessage, Request } from '@quorate/protocol';
+import { memoryOfCall } from './call-memory.js';
 import { requestBytesAtMost } from './requests.js';
 import type { Watcher } from './watcher.js';
 
@@ -13,6 +15,8 @@ export abstract class Call {
   readonly request: Request;
   /** The size of the request, in bytes, or a little more. */
   readonly bytes: number;
+  /** The memory that the call takes while it waits. It must not change within a queue. */
+  memoryBytes: number;
   /**
    * The watcher of the request. It is registered if the answer says that the server has set the
    * watch.
@@ -32,6 +36,7 @@ export abstract class Call {
   constructor(request: Request, watcher?: Watcher) {
     this.request = request;
     this.bytes = requestBytesAtMost(request);
+    this.memoryBytes = memoryOfCall(request, this.bytes, watcher !== undefined);
     this.watcher = watcher;
   }
 
@@ -65,10 +70,16 @@ export class OwnCall extends Call {
 
 /** Calls in the order in which they came. Any of them can also be removed. */
 export class CallQueue {
+  readonly #backlog: Backlog;
   #first: Call | undefined;
   #last: Call | undefined;
   #length = 0;
   #bytes = 0;
+
+  /** @param backlog counts the memory of the calls. */
+  constructor(backlog: Backlog) {
+    this.#backlog = backlog;
+  }
 
   get length(): number {
     return this.#length;
@@ -87,6 +98,7 @@ export class CallQueue {
     this.#last = call;
     this.#length++;
     this.#bytes += call.bytes;
+    this.#backlog.add(call.memoryBytes);
   }
 
   /** The oldest call. It stays in the queue. */
@@ -113,5 +125,6 @@ export class CallQueue {
     call.next = undefined;
     this.#length--;
     this.#bytes -= call.bytes;
+    this.#backlog.add(-call.memoryBytes);
   }
 }

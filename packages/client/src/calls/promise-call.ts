@@ -1,5 +1,5 @@
 /** A call whose outcome is a promise. */
-import { bindContext } from '@quorate/ports/internal';
+import { bindContext, FULL_BACKLOG } from '@quorate/ports/internal';
 import {
   ErrorCode,
   type ErrorName,
@@ -14,6 +14,7 @@ import { shownPath } from '../connection/chroot.js';
 import type { SkippedReply } from '../connection/server-message-reader.js';
 import { onAbort } from '../waiting/aborts.js';
 import { Call } from './call.js';
+import { BYTES_OF } from './call-memory.js';
 import { operationOf } from './requests.js';
 import { changesNothing, type Failures, type Retries, type RetryRule, WHILE_IT_LIVES } from './retries.js';
 import type { Watcher } from './watcher.js';
@@ -66,6 +67,7 @@ export class PromiseCall<T> extends Call {
    * @param withdraw is called just before that.
    */
   abortOn(signal: AbortSignal, withdraw: () => void): void {
+    this.memoryBytes += BYTES_OF.signal;
     this.#ignoreSignal = onAbort(signal, (reason) => {
       withdraw();
       this.reject(reason);
@@ -95,6 +97,11 @@ export class PromiseCall<T> extends Call {
     const isUnknown = code !== 'CONNECTION_LOSS' && this.#failures?.lost === true && !changesNothing(this.request);
     const explanation = isUnknown ? 'and what was sent before may have been performed' : explanations.get(code);
     this.reject(this.error(code, explanation, reason));
+  }
+
+  /** Rejects a call for which the process has no memory. */
+  refuse(): void {
+    this.reject(this.error('THROTTLED_OP', FULL_BACKLOG));
   }
 
   /** Called if the caller has given up the call and it will not be sent. */

@@ -2,6 +2,7 @@
  * The credentials of a client. A server knows them only for the length of a connection. So the
  * client sends all of them again on each new connection, before anything else.
  */
+import type { Backlog } from '@quorate/ports/internal';
 import { type AuthRequest, hasSameItems } from '@quorate/protocol/internal';
 import type { Call } from '../calls/call.js';
 
@@ -17,6 +18,7 @@ export interface AuthEntry {
 }
 
 export class AuthList {
+  readonly #backlog: Backlog;
   /** All credentials, each once, in the order in which they were added. */
   readonly #entries: AuthEntry[] = [];
   /**
@@ -24,6 +26,10 @@ export class AuthList {
    * in order.
    */
   #unanswered: AuthEntry[] = [];
+
+  constructor(backlog: Backlog) {
+    this.#backlog = backlog;
+  }
 
   get requests(): AuthRequest[] {
     return this.#entries.map(({ request }) => request);
@@ -36,6 +42,7 @@ export class AuthList {
       this.#entries.push(entry);
     }
     entry.calls.add(call);
+    this.#backlog.add(call.memoryBytes);
     return entry;
   }
 
@@ -50,10 +57,7 @@ export class AuthList {
    */
   answered(): readonly AuthCall[] {
     const entry = this.#unanswered.shift();
-    if (entry === undefined) return [];
-    const calls = [...entry.calls];
-    entry.calls.clear();
-    return calls;
+    return entry === undefined ? [] : this.#takeCalls(entry);
   }
 
   /** Begins anew for a new connection. Returns all credentials, which must be sent there. */
@@ -71,6 +75,7 @@ export class AuthList {
     const entry = this.#entries[index];
     if (entry === undefined) return false;
     entry.calls.delete(call);
+    this.#backlog.add(-call.memoryBytes);
     if (entry.everSent || entry.calls.size > 0) return false;
     this.#entries.splice(index, 1);
     return true;
@@ -78,9 +83,16 @@ export class AuthList {
 
   /** Forgets everything. Returns the calls that still waited. */
   clear(): readonly AuthCall[] {
-    const calls = this.#entries.flatMap((entry) => [...entry.calls]);
+    const calls = this.#entries.flatMap((entry) => this.#takeCalls(entry));
     this.#entries.length = 0;
     this.#unanswered = [];
+    return calls;
+  }
+
+  #takeCalls(entry: AuthEntry): AuthCall[] {
+    const calls = [...entry.calls];
+    entry.calls.clear();
+    for (const { memoryBytes } of calls) this.#backlog.add(-memoryBytes);
     return calls;
   }
 }

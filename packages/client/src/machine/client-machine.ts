@@ -19,7 +19,7 @@
  * return, except that `close` calls `onLeaseOver`.
  */
 
-import type { Clock } from '@quorate/ports';
+import { Backlog, type Clock } from '@quorate/ports/internal';
 import {
   type AddWatchMode,
   assert,
@@ -54,6 +54,9 @@ import { SessionMoves } from './session-moves.js';
 
 const SYNC = { type: OpCode.sync, path: '/' } as const;
 
+/** An error takes more memory than its call, so the errors of a long backlog would not fit. */
+const FAILURES_PER_TURN = 2_000;
+
 export class ClientMachine {
   readonly #clock: Clock;
   readonly #heartbeatClock: Clock;
@@ -69,16 +72,17 @@ export class ClientMachine {
   readonly #watches: WatchUpkeep;
   /** Undefined unless the client audits its ephemerals. */
   readonly #audit: EphemeralAudit | undefined;
-  readonly #auths = new AuthList();
+  readonly #auths: AuthList;
+  readonly #backlog: Backlog;
 
   #isStarted = false;
   #finalState: FinalState | undefined;
   /** True if the connected server can only read. */
   #readOnly = false;
   /** The calls that were submitted and not sent yet. */
-  readonly #waiting = new CallQueue();
+  readonly #waiting: CallQueue;
   /** The calls that were sent and not answered yet, in the order of sending. */
-  #sent = new CallQueue();
+  #sent: CallQueue;
   /** The newest sync that renews the lease. */
   #renewal: Call | undefined;
   /** True if that sync has no answer, although a later call has one. */
@@ -92,6 +96,10 @@ export class ClientMachine {
     const sendIfReady = (call: Call): void => this.#sendIfReady(call);
     const advanceMove = (): void => this.#advanceMove();
     this.#clock = options.clock;
+    this.#backlog = new Backlog(options.clock);
+    this.#auths = new AuthList(this.#backlog);
+    this.#waiting = new CallQueue(this.#backlog);
+    this.#sent = new CallQueue(this.#backlog);
     this.#heartbeatClock = options.connector.heartbeatClock ?? options.clock;
     this.#closingTimeoutMs = options.connector.closingTimeoutMs;
     this.#session = new ClientSession(options.sessionTimeoutMs, options.session);
@@ -232,6 +240,11 @@ export class ClientMachine {
     else this.#waiting.push(call);
   }
 
+  /** Returns true if the process has no memory for a further call that would wait. */
+  isBacklogFull(): boolean {
+    return this.#backlog.isFull() && !this.#isEnding;
+  }
+
   #hasRoomFor({ bytes }: Call): boolean {
     if (this.pending >= this.#callsMax) return false;
     const sentBytes = this.#sent.bytes - (this.#moves.tracker?.pending?.bytes ?? 0);
@@ -360,7 +373,7 @@ export class ClientMachine {
     this.#disconnect();
     const isLoggingIn = this.#link.takeOver(found);
     if (isLoggingIn) this.#reportState();
-    fail(lost, 'CONNECTION_LOSS', new Error('the client has moved to a server that takes writes'));
+    this.#fail(lost, 'CONNECTION_LOSS', new Error('the client has moved to a server that takes writes'));
   }
 
   /** Handles the end of a connection or attempt, and begins the next attempt. */
@@ -375,12 +388,12 @@ export class ClientMachine {
     if (!wasReady) return;
     const lost = this.#takeSent();
     this.#reportState();
-    fail(lost, 'CONNECTION_LOSS', reason);
+    this.#fail(lost, 'CONNECTION_LOSS', reason);
   }
 
   #takeSent(): CallQueue {
     const sent = this.#sent;
-    this.#sent = new CallQueue();
+    this.#sent = new CallQueue(this.#backlog);
     return sent;
   }
 
@@ -524,10 +537,21 @@ export class ClientMachine {
     this.#watches.clear();
     this.#moves.tracker?.end();
     this.#reportState();
-    fail(this.#sent, 'CONNECTION_LOSS');
-    fail(this.#waiting, this.#refusal(), this.#endReason);
-    for (const call of this.#auths.clear()) call.onFailure(this.#refusal(), this.#endReason);
-    for (const done of this.#closing ?? []) done();
+    const end = (): void => {
+      for (const call of this.#auths.clear()) call.onFailure(this.#refusal(), this.#endReason);
+      for (const done of this.#closing ?? []) done();
+    };
+    this.#fail(this.#sent, 'CONNECTION_LOSS', undefined, () => this.#fail(this.#waiting, this.#refusal(), this.#endReason, end));
+  }
+
+  /** Fails calls in their order. Many take several turns, in which their callers free memory. */
+  #fail(calls: CallQueue, code: ErrorName, reason: Error | undefined, done?: () => void): void {
+    for (let count = 0; count < FAILURES_PER_TURN; count++) {
+      const call = calls.shift();
+      if (call === undefined) return done?.();
+      call.onFailure(code, reason);
+    }
+    this.#clock.defer(() => this.#fail(calls, code, reason, done));
   }
 
   get #isEnding(): boolean {
@@ -552,8 +576,4 @@ export class ClientMachine {
   #reportState(): void {
     if (this.#onState !== undefined) callListener(this.#clock, this.#onState, this.state);
   }
-}
-
-function fail(calls: CallQueue, code: ErrorName, reason?: Error): void {
-  for (let call = calls.shift(); call !== undefined; call = calls.shift()) call.onFailure(code, reason);
 }

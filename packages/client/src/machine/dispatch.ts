@@ -10,7 +10,7 @@ import { checkDigestIds } from '../calls/digest-ids.js';
 import { type CallTerms, PromiseCall, type Select } from '../calls/promise-call.js';
 import { checkSize, operationOf, takenBy } from '../calls/requests.js';
 import { nothing } from '../calls/results.js';
-import { Retries, type RetryRule, retryRule } from '../calls/retries.js';
+import { Retries, type RetryRule, retryRule, WHILE_IT_LIVES } from '../calls/retries.js';
 import type { Watcher } from '../calls/watcher.js';
 import { calls } from '../client-log.js';
 import { requestBelow, shownPath } from '../connection/chroot.js';
@@ -35,6 +35,8 @@ export class Dispatch {
   readonly chroot: string | undefined;
   readonly #requestBytesMax: number;
   readonly #terms: CallTerms;
+  /** True while the calls are the library's own. A lack of memory does not refuse those. */
+  isOwn = false;
 
   constructor({ machine, clock, random, requestBytesMax, chroot, rule }: DispatchOptions) {
     this.machine = machine;
@@ -57,7 +59,11 @@ export class Dispatch {
     this.check(call.request, options);
     call.terms = this.#termsOf(options);
     this.#abortOn(call, options?.signal);
-    return this.#traced(call, () => this.machine.submit(call));
+    return this.#traced(call, () => (this.#lacksMemoryFor(call) ? call.refuse() : this.machine.submit(call)));
+  }
+
+  #lacksMemoryFor({ terms }: Pick<PromiseCall<unknown>, 'terms'>): boolean {
+    return !this.isOwn && terms?.rule !== WHILE_IT_LIVES && this.machine.isBacklogFull();
   }
 
   /**
@@ -67,7 +73,7 @@ export class Dispatch {
     this.check(request, options);
     const call = new PromiseCall(request, undefined, nothing);
     this.#abortOn(call, options?.signal);
-    return this.#traced(call, () => this.machine.addAuth(call as Call as AuthCall));
+    return this.#traced(call, () => (this.#lacksMemoryFor(call) ? call.refuse() : this.machine.addAuth(call as Call as AuthCall)));
   }
 
   /**

@@ -56,6 +56,8 @@ export class MemoryAccount {
   arrivingBytes = 0;
   /** The memory of the calls that are on their way to a state. */
   sendingBytes = 0;
+  /** The memory of the calls that wait for the result of a task. */
+  runBytes = 0;
   /** The number of calls that wait or run at any limiter. */
   permitCalls = 0;
 }

@@ -137,7 +137,7 @@ export class LogSession {
       this.#lookAgain();
     };
     const send = (): Promise<unknown> => {
-      const reply = client.multi([inGeneration(layout, generation), create], once);
+      const reply = client.asOwn(() => client.multi([inGeneration(layout, generation), create], once));
       this.readAhead(reply, generation);
       return reply;
     };

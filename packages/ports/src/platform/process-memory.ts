@@ -28,6 +28,8 @@ export interface MemoryUsage {
    * strings can leave half of each empty. `heapBytes` does not include them.
    */
   readonly gapBytes?: number | undefined;
+  /** The part of `heapBytes` that is in the young generation. */
+  readonly youngBytes?: number | undefined;
 }
 
 interface Modules {
@@ -63,17 +65,17 @@ export function hasSemiSpaceFlag(): boolean {
 
 export function memoryUsage(): MemoryUsage {
   const { heapUsed = Infinity, rss = Infinity } = ask('node:process', (it) => it.memoryUsage()) ?? {};
-  return { heapBytes: heapUsed, residentBytes: rss, gapBytes: gapBytes() };
+  return { heapBytes: heapUsed, residentBytes: rss, ...generations() };
 }
 
-/** Returns undefined if V8 has renamed its spaces, whose names Node does not promise. */
-function gapBytes(): number | undefined {
+/** Returns nothing if V8 has renamed its spaces, whose names Node does not promise. */
+function generations(): Pick<MemoryUsage, 'gapBytes' | 'youngBytes'> {
   const spaces = ask('node:v8', (v8) => v8.getHeapSpaceStatistics());
   const [old, young] = ['old_space', 'new_space'].map((name) => spaces?.find(({ space_name }) => space_name === name));
-  if (!old?.space_used_size || young === undefined) return undefined;
+  if (!old?.space_used_size || young === undefined) return {};
   const bytes = old.space_size - old.space_used_size;
   // The next collection may move all young objects at once, and they will leave such gaps too.
-  return bytes + young.space_used_size * Math.min(1, bytes / old.space_used_size);
+  return { gapBytes: bytes + young.space_used_size * Math.min(1, bytes / old.space_used_size), youngBytes: young.space_used_size };
 }
 
 /** Returns the size of V8's old generation. V8 shows only the sum of both generations. */

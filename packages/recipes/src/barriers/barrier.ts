@@ -1,6 +1,8 @@
 /** A barrier: a znode that holds clients back while it exists (ZooKeeper's recipe "Barriers"). */
+
 import type { CallOptions, Client } from '@quorate/client';
 import { CreateMode, checkOptions, validatePath } from '@quorate/protocol/internal';
+import { asCaller } from '../parts/admission.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import { makeZnode, type ZnodeOptions } from '../parts/parents.js';
 import { catchUp, persevere } from '../parts/persevere.js';
@@ -40,7 +42,7 @@ export class Barrier {
    * held back.
    */
   set(options?: CallOptions): Promise<void> {
-    return makeZnode(this.#client, this.path, CreateMode.PERSISTENT, { ...this.#options, ...options });
+    return asCaller(this.#client, () => makeZnode(this.#client, this.path, CreateMode.PERSISTENT, { ...this.#options, ...options }));
   }
 
   /** Removes the barrier, if it is set. All clients that wait for it go on. */
@@ -50,7 +52,7 @@ export class Barrier {
 
   /** Returns true if the barrier is set, as of some moment during the call. */
   isSet(options?: CallOptions): Promise<boolean> {
-    return persevere(this.#client, () => this.#readIsSet(options), options);
+    return asCaller(this.#client, () => persevere(this.#client, () => this.#readIsSet(options), options));
   }
 
   /**

@@ -191,13 +191,14 @@ export class DoubleBarrier {
     this.#inside = undefined;
     const { place, round, connection } = inside;
     try {
-      await beforeDeadline(this.#client, `waiting for the members of ${this.path} to leave`, options, async (bounds) => {
+      const leave = async (bounds: CallOptions): Promise<void> => {
         // The round cannot end while this member has its place.
         if (connection.aborted && !isSameRound(await this.#readRound(bounds), round)) throw this.#lostError();
         if (round.keeper === place.path) return this.#leaveAsKeeper(round, place, bounds);
         await this.#line.leave(place);
         await this.#untilRoundEnds(round, bounds);
-      });
+      };
+      await this.#client.asOwn(() => beforeDeadline(this.#client, `waiting for the members of ${this.path} to leave`, options, leave));
     } catch (error) {
       inBackground(this.#client, this.#line.leave(place));
       throw error;

@@ -3,6 +3,7 @@
 import { type CallOptions, type Client, type Data, throwIfAborted } from '@quorate/client/internal';
 import { refuseUnknown } from '@quorate/protocol/internal';
 import { obstacleOf } from '../formats/lock-entries.js';
+import { asCaller } from '../parts/admission.js';
 import { ownData } from '../parts/arguments.js';
 import { beforeDeadline, WAIT_OPTION_NAMES, type WaitOptions } from '../parts/deadline.js';
 import { type Holder, RecipeError } from '../parts/recipe-error.js';
@@ -92,7 +93,7 @@ export class LineLock<Kind extends string = string> {
       if (!isFree) warnOfOtherRecipe(this.client, this.path, place.kind, before);
       return isFree && !this.client.leaseSignal.aborted ? this.#makeHold(place) : undefined;
     };
-    return this.#requests.whileWaiting(() => this.#standInLine(takeIfFree, options));
+    return this.#requests.whileWaiting(() => asCaller(this.client, () => this.#standInLine(takeIfFree, options)));
   }
 
   /**

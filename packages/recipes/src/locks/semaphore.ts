@@ -1,6 +1,8 @@
 /** A semaphore: a limited number of permits. */
+
 import { type CallOptions, type Client, type Data, throwIfAborted, type WatchOptions } from '@quorate/client/internal';
 import { checkOptions, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
+import { asCaller } from '../parts/admission.js';
 import { ownData } from '../parts/arguments.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
 import type { FindHolders } from '../parts/timeout-inquiry.js';
@@ -94,7 +96,8 @@ export class Semaphore {
    */
   async tryAcquire(options: CallOptions = {}): Promise<Hold | undefined> {
     throwIfAborted(options.signal);
-    return this.#requests.whileWaiting(() => this.#leases.stand('lease', this.#data, (place) => this.#takeIfLeft(place, options), options));
+    const take = () => this.#leases.stand('lease', this.#data, (place) => this.#takeIfLeft(place, options), options);
+    return this.#requests.whileWaiting(() => asCaller(this.#client, take));
   }
 
   /**

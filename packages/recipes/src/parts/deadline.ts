@@ -2,6 +2,7 @@
 
 import { type CallOptions, type Client, throwIfAborted } from '@quorate/client/internal';
 import { checkMs, checkOptionsObject, checkSignal, type OptionNames, refuseUnknown } from '@quorate/protocol/internal';
+import { asCaller } from './admission.js';
 import { type FindHolders, inquiryOf, withInquiry } from './timeout-inquiry.js';
 
 /** Options of a call that waits. */
@@ -12,6 +13,11 @@ export interface WaitOptions extends CallOptions {
    */
   readonly timeoutMs?: number | undefined;
 }
+
+/** The heap of a deadline, with its timer and its signal. */
+const DEADLINE_BYTES = 3_000;
+/** The heap of a place in a line, which a caller has who waits behind holders. */
+const PLACE_BYTES = 4_000;
 
 export const WAIT_OPTION_NAMES: OptionNames<WaitOptions> = { signal: true, timeoutMs: true, retry: true, idempotent: true };
 
@@ -34,7 +40,12 @@ export async function beforeDeadline<T>(
   checkSignal(signal);
   if (timeoutMs !== undefined) checkMs('timeoutMs', timeoutMs);
   throwIfAborted(signal);
-  if (timeoutMs === undefined) return task({ signal });
+  const bytes = findHolders === undefined ? 0 : PLACE_BYTES;
+  if (timeoutMs === undefined) return asCaller(client, () => task({ signal }), bytes);
   const wait = { what, clock: client.clock, timeoutMs, signal };
-  return withInquiry(wait, inquiryOf(client, findHolders), (limited) => task({ signal: limited }));
+  return asCaller(
+    client,
+    () => withInquiry(wait, inquiryOf(client, findHolders), (limited) => task({ signal: limited })),
+    bytes + DEADLINE_BYTES,
+  );
 }

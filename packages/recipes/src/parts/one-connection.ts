@@ -17,7 +17,7 @@ import { persevere } from './persevere.js';
  */
 export function onOneConnection<T>(client: Client, work: (bound: CallOptions) => Promise<T>, options?: CallOptions): Promise<T> {
   const attempt = async (): Promise<T> => {
-    if (client.connectionSignal.aborted) await client.connected({ signal: options?.signal });
+    if (client.connectionSignal.aborted) await client.asOwn(() => client.connected({ signal: options?.signal }));
     return withSignals([options?.signal, client.connectionSignal], (signal) => work({ ...options, signal }));
   };
   return persevere(client, attempt, options);

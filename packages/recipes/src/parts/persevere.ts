@@ -34,7 +34,8 @@ export async function retry<T>(
 ): Promise<T> {
   for (let attempt = 0; ; attempt++) {
     try {
-      return await call();
+      // A refusal would only be retried, and this may be the call that releases a lock.
+      return await client.asOwn(call);
     } catch (error) {
       if (!mayPass(error)) throw error;
     }

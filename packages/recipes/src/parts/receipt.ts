@@ -88,7 +88,7 @@ export class Receipt {
     const path = this.#path;
     throwIfAborted(basis);
     try {
-      await this.#client.multi([stamp(path, this.#version), ...operations], { signal: basis });
+      await this.#client.asOwn(() => this.#client.multi([stamp(path, this.#version), ...operations], { signal: basis }));
       this.#version = nextVersion(this.#version);
     } catch (error) {
       if (isTransient(error) && (await this.#wasPerformed(path))) return;

@@ -12,7 +12,7 @@ export type RecipeErrorCode =
   | 'DISPOSED'
   /** The call contradicts what was done before: by another client, or by this one. */
   | 'CONFLICT'
-  /** The queue has as many items as it may have. Nothing was done. */
+  /** The queue has as many items as it may have, or calls fill the memory. Nothing was done. */
   | 'FULL'
   /**
    * The result would leave the range of exact numbers, or the numbers of a line are used up.

@@ -1,8 +1,10 @@
 /** The part that all queues share: the directory of their items, and the line of takers. */
+
 import { type CallOptions, type Client, type Data, retryAfterNoNode, throwIfAborted } from '@quorate/client/internal';
 import { CreateMode, checkOptions, checkWhole, joinPath, validatePath } from '@quorate/protocol/internal';
 import { Line } from '../locks/line.js';
 import type { OwnMember } from '../locks/line-view.js';
+import { asCaller } from '../parts/admission.js';
 import { ownData } from '../parts/arguments.js';
 import { inBackground } from '../parts/clean-up.js';
 import { beforeDeadline, type WaitOptions } from '../parts/deadline.js';
@@ -117,7 +119,8 @@ export class Backlog {
         () => makeZnode(this.#client, this.directory, CreateMode.PERSISTENT, this.#options),
       );
     const makeRoom = (): Room => new Room((bounds) => this.#count(bounds));
-    if (!(await rooms.during(this.#client, this.directory, makeRoom, (room) => room.fill(this.#itemsMax, put, options))))
+    const fill = () => rooms.during(this.#client, this.directory, makeRoom, (room) => room.fill(this.#itemsMax, put, options));
+    if (!(await asCaller(this.#client, fill, own.length)))
       throw new RecipeError('FULL', `${this.directory} has ${this.#itemsMax} items or more: wait until some are taken, or raise itemsMax`);
   }
 
@@ -150,16 +153,18 @@ export class Backlog {
   /** Takes an item if the source has one; otherwise returns undefined. */
   async tryTake<T>(source: Source<T>, options: CallOptions | undefined): Promise<T | undefined> {
     throwIfAborted(options?.signal);
-    const taken = await source.tryTake({ ...options });
-    if (taken !== undefined) return taken;
-    // A server that lags behind may not know yet what was put elsewhere.
-    await catchUp(this.#client, this.#path, options);
-    return source.tryTake({ ...options });
+    return asCaller(this.#client, async () => {
+      const taken = await source.tryTake({ ...options });
+      if (taken !== undefined) return taken;
+      // A server that lags behind may not know yet what was put elsewhere.
+      await catchUp(this.#client, this.#path, options);
+      return source.tryTake({ ...options });
+    });
   }
 
   /** Returns the number of items, with every change that was made before the call. */
   async size(options: CallOptions | undefined): Promise<number> {
-    await catchUp(this.#client, this.#path, options);
+    await asCaller(this.#client, () => catchUp(this.#client, this.#path, options));
     return this.#count(options);
   }
 

@@ -109,7 +109,7 @@ export class RunningLoop<T> implements SessionLoop<T> {
         return () => this.#waiters.delete(waiter);
       });
     const ends = [callers, this.#stopping.signal, this.#options.closing, sessions.ended];
-    return sessions.paced(withSignals(ends, next).catch(sessions.explain));
+    return sessions.paced(sessions.admitted(() => withSignals(ends, next)).catch(sessions.explain));
   }
 
   stop(): Promise<void> {

@@ -16,9 +16,10 @@ import {
   withSignals,
 } from '@quorate/client/internal';
 import type { Place, SessionOptions } from '@quorate/embedded/internal';
-import { type Clock, inRootContext, paced } from '@quorate/ports/internal';
+import { Backlog, type Clock, inRootContext, paced } from '@quorate/ports/internal';
 import { assert, isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
-import { persevere, RecipeError } from '@quorate/recipes/internal';
+import { admitted, persevere, RecipeError } from '@quorate/recipes/internal';
+import { BYTES_OF } from './memory/heap-budget.js';
 import { type Outage, Outages } from './outages.js';
 
 /** The time that the servers get to confirm the end of a session. Otherwise it expires. */
@@ -44,6 +45,7 @@ export class Sessions {
   readonly #place: Place;
   readonly #options: SessionOptions;
   readonly #outages: Outages;
+  readonly #backlog: Backlog;
   #client: Client;
   /** The reason why the last attempt to open the next session has failed. */
   #refusal: string | undefined;
@@ -51,6 +53,7 @@ export class Sessions {
   private constructor(first: Client, place: Place, { sessionTimeoutMs, logger }: SessionOptions) {
     this.#client = first;
     this.#place = place;
+    this.#backlog = new Backlog(first.clock);
     this.#options = { sessionTimeoutMs, logger };
     this.#outages = new Outages({
       clock: first.clock,
@@ -133,6 +136,15 @@ export class Sessions {
   /** Returns the promise of a call for the application. Many such do not settle in one turn. */
   paced<T>(call: Promise<T>): Promise<T> {
     return paced(this.clock, call);
+  }
+
+  /**
+   * Makes a call of the application, and counts it against the memory of the process.
+   *
+   * @throws RecipeError FULL
+   */
+  admitted<T>(call: () => Promise<T>): Promise<T> {
+    return admitted(this.#backlog, BYTES_OF.call, call);
   }
 
   /** Calls `listener` after each new connection, until the returned function is called. */
@@ -223,6 +235,8 @@ export class Sessions {
   async #live(client: Client): Promise<void> {
     assert(client === this.#client || isFinal(this.#client.state), 'a coordinator has one session at a time');
     this.#client = client;
+    // The calls of the application are counted before they reach this client.
+    client.keepAsOwn();
     this.#refusal = undefined;
     // The first read makes the client keep its lease, so that no lock has to wait for one.
     void client.leaseSignal;

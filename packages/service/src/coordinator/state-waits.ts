@@ -1,4 +1,4 @@
-import { waitFor } from '@quorate/client/internal';
+import { onAbort, throwIfAborted, waitFor } from '@quorate/client/internal';
 import { type Observation, QUERY_PAUSE_MS, WaitingQueries } from '@quorate/machine/internal';
 import { type Clock, spreadingMs, type Timer } from '@quorate/ports/internal';
 
@@ -18,12 +18,18 @@ export class StateWaits {
   }
 
   /** Resolves with the first result that is not undefined: now, or after a change of the state. */
-  untilDefined(query: () => unknown, signal: AbortSignal): Promise<unknown> {
-    return waitFor(signal, (resolve) => {
+  untilDefined(query: () => unknown, signal: AbortSignal | undefined, ended?: AbortSignal): Promise<unknown> {
+    // A signal that joins the two would take more memory than all the rest of a waiting call.
+    return waitFor(signal, (resolve, reject) => {
+      throwIfAborted(ended);
       const result = query();
       if (result === undefined) this.#waiting.all.set(resolve, query);
       else resolve(result);
-      return () => this.#waiting.all.delete(resolve);
+      const ignoreEnd = onAbort(ended, reject);
+      return () => {
+        ignoreEnd();
+        this.#waiting.all.delete(resolve);
+      };
     });
   }
 

@@ -146,7 +146,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
     this.#isDeleted = false;
     const read = (either: AbortSignal): Promise<void> => sessions.run((client, signal) => this.#read(client, { signal }), either);
     const ends = [signalOf('get', options), this.#closing.signal];
-    await sessions.paced(telemetry.observe('value.get', this.#parts.name, () => withSignals(ends, read)));
+    await sessions.paced(telemetry.observe('value.get', this.#parts.name, () => sessions.admitted(() => withSignals(ends, read))));
     return this.current;
   }
 
@@ -180,7 +180,8 @@ export class LiveValue<T, Input> implements Value<T, Input> {
       await deletion.perform(client, { signal }, async (receipts) => receipts);
       await this.#read(client, { signal });
     };
-    await sessions.paced(withSignals([signalOf('delete', options), this.#closing.signal], (either) => sessions.run(remove, either)));
+    const ends = [signalOf('delete', options), this.#closing.signal];
+    await sessions.paced(sessions.admitted(() => withSignals(ends, (either) => sessions.run(remove, either))));
   }
 
   onChange(listener: (value: T) => unknown, options: { readonly name?: string | undefined } = {}): () => void {
@@ -332,7 +333,7 @@ export class LiveValue<T, Input> implements Value<T, Input> {
       }
     };
     const ends = [callersSignal, this.#closing.signal, sessions.ended];
-    return sessions.paced(telemetry.observe(activity, this.#parts.name, () => withSignals(ends, work)));
+    return sessions.paced(telemetry.observe(activity, this.#parts.name, () => sessions.admitted(() => withSignals(ends, work))));
   }
 
   /** Replaces the client's error, which advises a new client and lacks the deepest cause. */

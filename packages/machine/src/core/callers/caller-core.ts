@@ -3,12 +3,12 @@
  * replica does, so the log applies them once and in order. But it reads no entry: a replica tells
  * it what the ledger has for its session.
  */
-import type { Clock, Random, Timer } from '@quorate/ports';
+import { Backlog, type Clock, type Random, type Timer } from '@quorate/ports/internal';
 import { concatBytes } from '@quorate/protocol/internal';
 import type { Machine } from '../definition.js';
 import { MachineError } from '../machine-error.js';
 import type { Limits } from '../machine-options.js';
-import { type PendingCall, rejectCall, resolveCall } from '../replica/call.js';
+import { countCall, type PendingCall, rejectCall, resolveCall, sharedError } from '../replica/call.js';
 import { checkCallBytes, checkCalls } from '../replica/call-limits.js';
 import { type Command, encodeCommand } from '../replica/command-encoding.js';
 import { type Batch, Outbox, type Submission } from '../replica/outbox.js';
@@ -99,6 +99,7 @@ export class CallerCore {
   /** The newest version that is known to have begun. */
   version = 0;
   readonly #parts: CallerParts;
+  readonly #backlog: Backlog;
   readonly #questions = new Questions();
   readonly #routing: Routing;
   readonly #stepDownProbe: StepDownProbe;
@@ -124,6 +125,7 @@ export class CallerCore {
     const routing = new Routing({ clock, random, thresholds, isWaiting: () => this.isWaiting, onLate: this.#onLate });
     const others = (): string[] => routing.replicas?.filter((replica) => this.#isConnected && replica !== routing.own) ?? [];
     this.#parts = parts;
+    this.#backlog = new Backlog(clock);
     this.#session = this.#noSession();
     this.#routing = routing;
     this.#stepDownProbe = new StepDownProbe({ clock, random, others, probe: this.#probe, onPassed: () => port.onDue() });
@@ -147,7 +149,7 @@ export class CallerCore {
   /** @throws MachineError if the command is refused. */
   encode(command: Command, shrinks: boolean): Uint8Array {
     const { machine, port, limits } = this.#parts;
-    checkCalls(limits, this.outbox.count);
+    checkCalls(limits, this.outbox.count, this.#backlog);
     const record = encodeCommand(machine, command, Math.min(limits.commandBytesMax, port.entryBytesMax - HEADER_BYTES_MAX));
     if (this.#heard.refusal !== undefined && !shrinks) {
       // Only an answer can show that the state has shrunk.
@@ -159,6 +161,7 @@ export class CallerCore {
   }
 
   submit(submission: Submission): void {
+    countCall(submission, this.#backlog, submission.record.length);
     this.outbox.add(submission);
     this.#schedule();
   }
@@ -383,7 +386,7 @@ export class CallerCore {
   }
 
   #failOverdue(nowMs: number, error: () => MachineError): void {
-    this.outbox.failOverdue(nowMs, error);
+    this.outbox.failOverdue(nowMs, sharedError(error));
     if (this.#greeting?.isSettled === false && this.#greeting.deadlineMs <= nowMs) rejectCall(this.#greeting, error());
   }
 

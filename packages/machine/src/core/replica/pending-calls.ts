@@ -1,5 +1,6 @@
 /** The submits and reads of a replica: their limits, their timeouts, and their repetition. */
-import type { Clock, Timer } from '@quorate/ports';
+
+import { Backlog, type Clock, type Timer } from '@quorate/ports/internal';
 import type { Steps } from '@quorate/protocol/internal';
 import type { Machine } from '../definition.js';
 import { MachineError } from '../machine-error.js';
@@ -8,7 +9,7 @@ import { mibOf } from '../memory-budget.js';
 import type { Ledger } from '../state/ledger.js';
 import { sizeOfIds } from '../state/used-ids.js';
 import { Barriers } from './barriers.js';
-import { type PendingCall, resolveCall } from './call.js';
+import { countCall, type PendingCall, resolveCall, sharedError } from './call.js';
 import { checkCallBytes, checkCalls } from './call-limits.js';
 import { type Command, encodeCommand } from './command-encoding.js';
 import type { Outbox, Submission } from './outbox.js';
@@ -39,6 +40,7 @@ interface PendingCallsParts {
 export class PendingCalls {
   readonly barriers = new Barriers();
   readonly #parts: PendingCallsParts;
+  readonly #backlog: Backlog;
   readonly #appendRetries = new RetrySchedule();
   readonly #syncRetries = new RetrySchedule();
   /** The tag of the last answered `sync`. */
@@ -47,12 +49,13 @@ export class PendingCalls {
 
   constructor(parts: PendingCallsParts) {
     this.#parts = parts;
+    this.#backlog = new Backlog(parts.clock);
   }
 
   /** @throws MachineError if the replica takes no further call. */
   checkRoom(): void {
     this.#parts.checkRunning();
-    checkCalls(this.#parts.limits, this.#count);
+    checkCalls(this.#parts.limits, this.#count, this.#backlog);
   }
 
   /**
@@ -88,12 +91,14 @@ export class PendingCalls {
   }
 
   submit(submission: Submission): void {
+    countCall(submission, this.#backlog, submission.record.length);
     this.#parts.outbox.add(submission);
     this.#parts.queue.schedule();
   }
 
   /** Resolves a call once this replica has applied every command that had completed before. */
   sync(call: PendingCall): void {
+    countCall(call, this.#backlog, 0);
     this.barriers.add(call);
     this.#parts.queue.schedule();
   }
@@ -141,7 +146,7 @@ export class PendingCalls {
     this.#timer = undefined;
     // An entry may take long, and its first callers need not wait for its last command.
     if (own !== undefined) outbox.settle(own);
-    this.#failOverdue(clock.now(), timeoutError);
+    this.#failOverdue(clock.now(), sharedError(timeoutError));
     // The answers may be among the entries that wait to be applied.
     if (queue.live.isIdle) {
       const isWaiting = outbox.sent.length > 0 || (queue.trailing.isIdle && sender.isWaiting);

@@ -111,7 +111,8 @@ export class SharedJob implements JobHandle {
   }
 
   async delete(options?: AbortOptions): Promise<void> {
-    return this.#owner.context.sessions.paced(this.#owner.delete(this.#name, signalOf('delete', options)));
+    const { sessions } = this.#owner.context;
+    return sessions.paced(sessions.admitted(() => this.#owner.delete(this.#name, signalOf('delete', options))));
   }
 
   /** Returns the record with which this instance begins a job that has none, if it does. */
@@ -121,7 +122,7 @@ export class SharedJob implements JobHandle {
 
   async #call<T>(call: string, options: AbortOptions | undefined, work: (client: Client, signal: AbortSignal) => Promise<T>): Promise<T> {
     const { sessions } = this.#owner.context;
-    return sessions.paced(sessions.run(work, signalOf(call, options)));
+    return sessions.paced(sessions.admitted(() => sessions.run(work, signalOf(call, options))));
   }
 
   /** Reads the job. An order may come before the first step of this instance has stored it. */

@@ -11,6 +11,12 @@ export const BYTES_OF = {
   lockPart: 4_000,
   permitCall: 4_000,
   add: 2_500,
+  /** A call of `run`, besides its `add`. */
+  run: 4_000,
+  /** The signal of a call of `run`. */
+  signal: 3_500,
+  /** Any other call that waits for the servers or for a queue. */
+  call: 7_000,
   replica: 160_000,
 } as const;
 

@@ -1,9 +1,10 @@
 /** The way of a task's result from its worker to the calls of `run` that wait for it. */
 import { type StandardSchema, unlessAborted, validate, withSignals } from '@quorate/client/internal';
-import { allowManyListeners } from '@quorate/ports/internal';
+import { allowManyListeners, Backlog } from '@quorate/ports/internal';
 import { formatSessionId } from '@quorate/protocol/internal';
-import { jsonOf, outputOf, RecipeError } from '@quorate/recipes/internal';
+import { checkBacklog, jsonOf, outputOf, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
+import { BYTES_OF, checkHeapBudget } from '../memory/heap-budget.js';
 import { quoted } from '../names.js';
 import { errorOf, failureOf } from '../runs/failure.js';
 import { STEP_ENTRIES, type StoredResult } from './machine/state.js';
@@ -21,6 +22,7 @@ interface Answer extends AddedTask {
 export class Results {
   readonly #context: Context;
   readonly #group: QueueGroup;
+  readonly #backlog: Backlog;
   readonly #closing = new AbortController();
   readonly #waiters = new Set<string>();
   readonly #ended: TurnBatch<string>;
@@ -29,6 +31,7 @@ export class Results {
   constructor(context: Context, group: QueueGroup) {
     this.#context = context;
     this.#group = group;
+    this.#backlog = new Backlog(context.sessions.clock);
     allowManyListeners(this.#closing.signal);
     // If that fails, the machine drops the results after their lifetime.
     this.#ended = new TurnBatch(context.atEndOfTurn, (waiters) => {
@@ -39,15 +42,20 @@ export class Results {
   /** @param add adds a task for which a call of this name waits. */
   async wait(add: (waiter: string) => Promise<AddedTask>, signal: AbortSignal | undefined): Promise<Answer> {
     this.#closing.signal.throwIfAborted();
+    this.#checkMemory();
     const waiter = `${formatSessionId(this.#context.sessions.client.sessionId)}-${++this.#calls}`;
     const adding = add(waiter);
     this.#waiters.add(waiter);
+    const bytes = BYTES_OF.run + (signal === undefined ? 0 : BYTES_OF.signal);
+    this.#count(bytes);
+    const answer = async (either: AbortSignal): Promise<Answer> => {
+      const added = await unlessAborted(adding, { signal: either });
+      return { ...added, result: await this.#group.replica.until('result', waiter, either) };
+    };
     try {
-      return await withSignals([signal, this.#closing.signal], async (either) => {
-        const added = await unlessAborted(adding, { signal: either });
-        return { ...added, result: await this.#group.replica.until('result', waiter, either) };
-      });
+      return await (signal === undefined ? answer(this.#closing.signal) : withSignals([signal, this.#closing.signal], answer));
     } finally {
+      this.#count(-bytes);
       adding.then(
         () => this.#waiters.delete(waiter) && this.#ended.add(waiter),
         () => this.#waiters.delete(waiter),
@@ -61,6 +69,20 @@ export class Results {
     this.#waiters.clear();
     this.#ended.flush();
     this.#closing.abort(reason);
+  }
+
+  /** A measurement is not enough here, because a call grows when its task reaches the queue. */
+  #checkMemory(): void {
+    const { memory } = this.#context;
+    // Each queue may always have a few calls, so that a flood at one does not starve the others.
+    if (this.#backlog.bytes >= BYTES_OF.replica)
+      checkHeapBudget(memory, memory.use.runBytes + memory.use.sendingBytes, 'calls of run that wait');
+    checkBacklog(this.#backlog);
+  }
+
+  #count(bytes: number): void {
+    this.#backlog.add(bytes);
+    this.#context.memory.use.runBytes += bytes;
   }
 }
 

@@ -1,0 +1,108 @@
+/**
+ * Decides whether a process has memory for one more call that waits.
+ *
+ * Estimates alone cannot decide that. They know neither the data of the application, nor what a
+ * caller keeps while it waits. So they only say when the memory is measured, and how much must stay
+ * free: twice what the calls take, up to a share of the whole. Each will need a result or an error.
+ */
+import type { Clock } from '../clock.js';
+import type { MemoryLimits } from './process-memory.js';
+import { type Runtime, runtimeOf } from './runtime.js';
+
+/** The calls that each owner may always have, so that a flood at one does not starve the others. */
+export const OWN_BACKLOG_BYTES = 64 * 1024;
+
+/** The size of all calls below which nothing is measured, and of the calls between measurements. */
+const UNMEASURED_BYTES = 1024 * 1024;
+const STEP_BYTES = 256 * 1024;
+/** In a larger process, both grow with its memory. A measurement takes about 30 µs. */
+const UNMEASURED_SHARE = 1 / 64;
+const STEP_SHARE = 1 / 512;
+
+/** V8 gives up if collections leave over four fifths of the heap in use, and take most time. */
+const FREE_HEAP_SHARE = 1 / 5;
+/** A judgement. The kernel ends a process only at its limit. */
+const FREE_CONTAINER_SHARE = 1 / 10;
+
+/** The cause and the step that each refusal names. */
+export const FULL_BACKLOG =
+  'the calls that wait have nearly filled the memory of this process, so this one was not made: have fewer at a time, or give the process a larger heap (--max-old-space-size) or container';
+
+/** All owners in a thread share its heap. */
+const totals = new WeakMap<Runtime, TotalBacklog>();
+
+/** The waiting calls of one owner, such as a client. A clock without a runtime sets no limit. */
+export class Backlog {
+  readonly #total: TotalBacklog | undefined;
+  #bytes = 0;
+
+  constructor(clock: Clock) {
+    const runtime = runtimeOf(clock);
+    if (runtime !== undefined && !totals.has(runtime)) totals.set(runtime, new TotalBacklog(runtime));
+    this.#total = runtime && totals.get(runtime);
+  }
+
+  /** The estimated memory of the calls. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** The same for all owners in the process. */
+  get totalBytes(): number {
+    return this.#total?.bytes ?? this.#bytes;
+  }
+
+  /** @param bytes negative for calls that have ended. */
+  add(bytes: number): void {
+    this.#bytes += bytes;
+    this.#total?.add(bytes);
+  }
+
+  /** Returns true if a further call must be refused. */
+  isFull(): boolean {
+    return this.#bytes >= OWN_BACKLOG_BYTES && this.#total?.isFull() === true;
+  }
+}
+
+class TotalBacklog {
+  bytes = 0;
+  readonly #runtime: Runtime;
+  /** Undefined until they are needed, because finding them reads files. */
+  #limits: MemoryLimits | undefined;
+  /** The size of the calls that were added since a measurement has last found room. */
+  #addedBytes = 0;
+  /** The largest backlog for which a measurement has found room. */
+  #peakBytes = 0;
+
+  constructor(runtime: Runtime) {
+    this.#runtime = runtime;
+  }
+
+  add(bytes: number): void {
+    this.bytes += bytes;
+    if (bytes > 0) this.#addedBytes += bytes;
+  }
+
+  isFull(): boolean {
+    if (this.bytes < UNMEASURED_BYTES || this.#addedBytes < STEP_BYTES) return false;
+    this.#limits ??= this.#runtime.memoryLimits();
+    const wholeBytes = Math.min(this.#limits.heapBytes, this.#limits.containerBytes);
+    if (this.bytes < UNMEASURED_SHARE * wholeBytes || this.#addedBytes < STEP_SHARE * wholeBytes) return false;
+    if (this.#lacksRoom(this.#limits)) return true;
+    this.#addedBytes = 0;
+    this.#peakBytes = Math.max(this.#peakBytes, this.bytes);
+    return false;
+  }
+
+  #lacksRoom({ heapBytes, containerBytes }: MemoryLimits): boolean {
+    const used = this.#runtime.memoryUsage?.();
+    const lacks = (limitBytes: number, usedBytes: number, share: number): boolean =>
+      limitBytes - (Number.isFinite(usedBytes) ? usedBytes : this.bytes) < Math.min(2 * this.bytes, share * limitBytes);
+    const { heapBytes: heapUsed = Infinity, residentBytes = Infinity, youngBytes = 0 } = used ?? {};
+    // A measurement includes garbage. A backlog that has fitted before is judged without the young
+    // generation, which is mostly that, and without the resident memory, which hardly ever shrinks.
+    if (this.bytes <= this.#peakBytes) return lacks(heapBytes, heapUsed - youngBytes, FREE_HEAP_SHARE);
+    const garbageBytes = Math.max(0, youngBytes - this.bytes);
+    return lacks(heapBytes, heapUsed - garbageBytes, FREE_HEAP_SHARE) || lacks(containerBytes, residentBytes, FREE_CONTAINER_SHARE);
+  }
+}

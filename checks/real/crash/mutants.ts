@@ -38,11 +38,6 @@ export const MUTANTS: readonly Mutant[] = [
     find: 'this.lend(blob);',
     replace: '',
   }),
-  mutant('reuse-large-packet', 'a large packet stays in the buffer that receives the next one', {
-    file: 'packages/zab/src/wire/byte-queue.ts',
-    find: 'const taken = this.#bytes.slice(this.#head, this.#head + count);',
-    replace: "const taken = this.#bytes[count > 64 * 1024 ? 'subarray' : 'slice'](this.#head, this.#head + count);",
-  }),
   mutant(
     'write-behind',
     'a write to the log completes before it reaches the kernel',

@@ -1,5 +1,6 @@
 /** All workloads of `npm run bench scale`, by the names that select them. */
 import { clientWorkloads } from './client.js';
+import { commandWorkloads } from './commands.js';
 import { coordinatorWorkloads } from './coordinator.js';
 import { machineWorkloads } from './machines.js';
 import { recipeWorkloads } from './recipes.js';
@@ -14,6 +15,7 @@ const groups: Readonly<Record<string, Workloads>> = {
   recipes: recipeWorkloads,
   coordinator: coordinatorWorkloads,
   machines: machineWorkloads,
+  commands: commandWorkloads,
 };
 
 export const workloads: Workloads = Object.fromEntries(

@@ -1,5 +1,5 @@
 import { SeededRandom } from '@quorate/ports';
-import { Client, CreateMode, Lock } from 'quorate';
+import { Client, CreateMode, Lock, Voting } from 'quorate';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { type VirtualEnsemble, virtualEnsemble } from '../src/index.ts';
 
@@ -29,6 +29,16 @@ test('calls complete without any time passing', async () => {
   await ensemble.settle();
   expect(isDeleted).toBe(true);
   expect(ensemble.clock.now()).toBe(before);
+});
+
+test('forty voters vote at once without a pause, also while time passes', async () => {
+  const voters = Array.from({ length: 40 }, (_, i) => `voter-${i}`);
+  const voting = new Voting(await ensemble.connect(), '/vote');
+  await voting.open(voters);
+  let cast = 0;
+  for (const [i, voter] of voters.entries()) void voting.vote(voter, i % 2 === 0 ? 'yes' : 'no').then(() => cast++);
+  await ensemble.advance(1);
+  expect(cast).toBe(40);
 });
 
 test('sixty jobs of a minute take turns at a lock for an hour', async () => {

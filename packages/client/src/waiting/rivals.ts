@@ -6,7 +6,7 @@ import { pause } from './timers.js';
 /** The upper limit of the random pause of a caller that is alone, in milliseconds. */
 const PAUSE_MS = 50;
 
-/** What each further caller adds to that limit: about the time of its read and its write. */
+/** The time that each further caller adds to that limit: about that of its read and its write. */
 const RIVAL_MS = 2;
 
 /**

@@ -11,12 +11,13 @@ import {
   type CallOptions,
   type Client,
   type Data,
-  giveWay,
   type Operation,
+  pause,
   unless,
   type WatchOptions,
   withSignals,
 } from '@quorate/client/internal';
+import { randomBelow, spreadingMs } from '@quorate/ports/internal';
 import {
   type Acl,
   checkOneOf,
@@ -35,6 +36,9 @@ import { withParents, type ZnodeOptions } from '../parts/parents.js';
 import { catchUp, persevere, readNewest } from '../parts/persevere.js';
 import { isRecipeError, RecipeError } from '../parts/recipe-error.js';
 import { untilFound } from '../parts/znode-waits.js';
+
+/** The time that each missing vote adds to the longest pause after a conflict. */
+const VOTE_MS = 2;
 
 /** The decision of a ballot. */
 export interface Decision {
@@ -218,7 +222,7 @@ export class Ballot {
    * time, starts again. Ends without a change if `next` returns undefined.
    */
   async #changeTally(next: (tally: Tally) => Tally | undefined, options: CallOptions | undefined): Promise<void> {
-    for (let attempt = 0; ; attempt++) {
+    for (;;) {
       const { tally, version } = await this.read(options);
       // The version identifies the tally only on this connection (see `onOneConnection`).
       const connection = this.#client.connectionSignal;
@@ -235,9 +239,19 @@ export class Ballot {
         // do.
         if (!isZooKeeperError(error, 'BAD_VERSION') && !isZooKeeperError(error, 'CONNECTION_LOSS')) throw error;
       }
-      await giveWay(this.#client, attempt, options);
+      if (changed?.decision?.atDeadline !== true) await this.#giveWay(tally, options);
       await catchUp(this.#client, this.path, options);
     }
+  }
+
+  /**
+   * Spreads the votes that are still missing. The pause shrinks with their number, so the last
+   * voter does not sleep through a deadline. A test's clock may always omit it, because each
+   * conflict means one vote more.
+   */
+  #giveWay({ voters, votes }: Tally, options: CallOptions | undefined): Promise<void> {
+    const { clock, random } = this.#client;
+    return pause(clock, spreadingMs(clock, randomBelow(random, (voters.length - votes.length) * VOTE_MS)), options);
   }
 
   #operationsFor(tally: Tally, version: number): Operation[] {

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { ById } from '../src/groups/by-id.js';
-import { Discovery, Membership, Partitioner, Voting } from '../src/index.js';
+import { Discovery, Membership, Partitioner, TwoPhaseCommit, Voting } from '../src/index.js';
 import { virtualEnsemble } from './virtual-ensemble.js';
 
 const place = virtualEnsemble();
@@ -28,6 +28,16 @@ it('lets 100 voters vote at once with few attempts each', async () => {
   await place.settled(Promise.all(voters.map((voter, i) => voting.vote(voter, i % 2 === 0 ? 'yes' : 'no'))));
   expect((await place.settled(voting.outcome())).votes.size).toBe(100);
   expect(multi.mock.calls.length).toBeLessThan(600);
+});
+
+it('commits for 50 participants at once in little more than the time of their flushes', async () => {
+  const participants = names(50);
+  const commit = new TwoPhaseCommit(place.client, '/commit');
+  await place.settled(commit.propose(participants, 'x'));
+  place.ensemble.stallDisk(1, { flushMs: 10 });
+  const votes = Promise.all(participants.map((participant) => commit.vote(participant, 'COMMIT')));
+  const [outcome] = await place.settled(Promise.all([commit.outcome({ closeAfterMs: 700 }), votes]));
+  expect(outcome).toBe('COMMIT');
 });
 
 it('changes a view of 300 members without a look at the others', async () => {
@@ -67,6 +77,40 @@ it('reports an invalid instance once, and not at each change of another', async 
   await place.settled(place.client.sync().then(() => place.client.sync()));
   expect(view.instances.map(({ id }) => id)).toEqual(['a', 'b', 'c']);
   expect(onInvalid).toHaveBeenCalledTimes(1);
+});
+
+const schemaOf = (validate) => ({ '~standard': { version: 1, vendor: 'test', validate } });
+const caughtUp = () => place.settled(place.client.sync().then(() => place.client.sync()));
+
+it('tries an instance again whose schema has failed', async () => {
+  const discovery = new Discovery(place.client, '/services');
+  await place.settled(discovery.register('mail', { id: 'a', data: 1 }));
+  const validate = vi.fn(async (value) => ({ value })).mockRejectedValueOnce(new Error('the lookup has failed'));
+  const view = await place.settled(discovery.view('mail', { schema: schemaOf(validate) }));
+  expect(view.instances).toEqual([]);
+  await place.settled(discovery.register('mail', { id: 'b', data: 1 }));
+  await caughtUp();
+  expect(view.instances.map(({ id }) => id)).toEqual(['a', 'b']);
+});
+
+it('shows no empty service while a slow schema checks the instance that has replaced the last one', async () => {
+  const discovery = new Discovery(place.client, '/services');
+  const old = await place.settled(discovery.register('mail', { id: 'a', data: 'quick' }));
+  const checks = { first: deferred(), second: deferred() };
+  const schema = schemaOf(async (value) => ({ value: (await checks[value]?.promise) ?? value }));
+  const view = await place.settled(discovery.view('mail', { schema }));
+  const steps = [
+    () => old.update('"first"'),
+    () => old.update('"quick"'),
+    () => discovery.register('mail', { id: 'b', data: 'second' }),
+    () => old[Symbol.asyncDispose](),
+    async () => checks.first.resolve(),
+  ];
+  for (const step of steps) await place.settled(step()).then(caughtUp);
+  expect(view.instances.map(({ id }) => id)).toEqual(['a']);
+  checks.second.resolve();
+  await caughtUp();
+  expect(view.instances.map(({ id }) => id)).toEqual(['b']);
 });
 
 it('divides the partitions once for a change of the group, and not once for each that moves', async () => {

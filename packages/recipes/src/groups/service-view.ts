@@ -5,7 +5,7 @@ import { checkFunction, checkOptions, checkWhole, joinPath, refuseUnknown, type 
 import { RecipeError } from '../parts/recipe-error.js';
 import { decodeValue } from '../values/schema.js';
 import { ById } from './by-id.js';
-import type { GroupView, MemberInfo } from './group-view.js';
+import type { GroupView } from './group-view.js';
 import { InstanceHealth } from './instance-health.js';
 import { type Balancer, type Candidate, roundRobin } from './load-balancing.js';
 
@@ -61,6 +61,10 @@ export class ServiceView<T> implements AsyncDisposable {
   readonly #options: ServiceViewOptions<T>;
   readonly #balancer: Balancer;
   readonly #entries = new ById<KnownInstance<T>>();
+  /** The ids whose changes are not taken in yet. */
+  readonly #pending = new Set<string>();
+  /** The reported change of each invalid instance. A schema may accept it at another try. */
+  readonly #invalid = new Map<string, Zxid>();
   /** Settles when all changes so far are taken in. */
   #previous: Promise<void> = Promise.resolve();
 
@@ -160,17 +164,24 @@ export class ServiceView<T> implements AsyncDisposable {
     return this.#group[Symbol.asyncDispose]();
   }
 
-  #readInstances(ids: readonly string[]): Promise<void> {
+  /** Takes in changes. A step takes all that wait, so the view shows only states of the group. */
+  #readInstances(changedIds: readonly string[]): Promise<void> {
+    for (const id of changedIds) this.#pending.add(id);
     this.#previous = this.#previous.then(async () => {
-      const entries = await Promise.all(ids.map((id) => this.#readEntry(this.#group.member(id))));
+      if (this.#pending.size === 0) return;
+      const ids = [...new Set([...this.#pending, ...this.#invalid.keys()])];
+      this.#pending.clear();
+      const entries = await Promise.all(ids.map((id) => this.#readEntry(id)));
       for (const [index, id] of ids.entries()) this.#entries.set(id, entries[index]);
     });
     return this.#previous;
   }
 
-  async #readEntry(member: MemberInfo | undefined): Promise<KnownInstance<T> | undefined> {
+  async #readEntry(id: string): Promise<KnownInstance<T> | undefined> {
+    const [member, reported] = [this.#group.member(id), this.#invalid.get(id)];
+    this.#invalid.delete(id);
     if (member === undefined) return undefined;
-    const { id, data, joined, changed } = member;
+    const { data, joined, changed } = member;
     const known = this.#entries.get(id);
     if (known?.changed === changed) return known;
     try {
@@ -181,6 +192,8 @@ export class ServiceView<T> implements AsyncDisposable {
       known.changed = changed;
       return known;
     } catch (error) {
+      this.#invalid.set(id, changed);
+      if (reported === changed) return undefined;
       // If `onInvalid` throws, it does so from a task of its own, and the platform reports the
       // error.
       this.#client.clock.defer(bindContext(() => this.#options.onInvalid?.(error as RecipeError, id)));

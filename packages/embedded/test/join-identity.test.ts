@@ -360,7 +360,8 @@ describe('a recovery', () => {
 
   test.each<[Greeting, string]>([
     [peer(2), 'needs no recovery'],
-    [peer(2, RESTORED), 'serves in another ensemble'],
+    [peer(2, RESTORED), 'belongs to another ensemble'],
+    [peer(2, RESTORED, { server: LOOKING }), 'belongs to another ensemble'],
     [peer(2, {}, { server: { ...LOOKING, lastZxid: zxid(1, 6) } }), 'redirect'],
     [peer(2, { admission: undefined, terms: [term(2, zxid(1, 6))] }, { server: undefined }), 'redirect'],
   ])('gives way to a survivor that replies late: %#', (other, words) => {
@@ -370,17 +371,19 @@ describe('a recovery', () => {
     expect(JSON.stringify(answers)).toContain(words);
   });
 
-  test('is advised only while no other ensemble of the service serves', () => {
+  test('is advised only while no other ensemble of the service replies', () => {
     const one = survivor().pass(2_000);
     expect(one.reason).toContain('run quorate recover');
-    expect(one.tell(peer(2, RESTORED)).pass(2_000).reason).toMatch(/no quorum.*start this instance with an empty directory/);
+    expect(one.tell(peer(2, RESTORED)).pass(2_000).reason).toMatch(/no quorum.*move this directory away, keep it/);
     expect(one.reason).not.toContain('quorate recover');
   });
 
-  test('goes on beside an instance of another ensemble that does not serve', () => {
-    const one = survivor();
+  test.each([
+    ['a member of an ensemble that was given up', peer(2, RESTORED, { server: LOOKING })],
+    ['an empty instance', peer(2, { ...NEWCOMER, id: RESTORED.id }, { server: undefined })],
+  ])('goes on beside %s', (_, other) => {
+    const one = new ScriptedInstance({ identity: { abandoned: [RESTORED.ensemble] } }).start().kill(2, 3).loseLeader();
     const answers = recover(one);
-    const other = peer(2, RESTORED, { server: LOOKING });
     one.pass(4_000).tell(other).pass(2_000);
     expect(answers[0]?.heir).toBeDefined();
   });

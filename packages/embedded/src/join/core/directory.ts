@@ -94,9 +94,18 @@ export class Directory {
     return this.present.filter((greeting) => this.#isOfSameEnsemble(greeting));
   }
 
-  /** A present instance that serves in another ensemble of the service, as after a restore. */
+  /**
+   * A present member of another ensemble of the service, as after a restore. An ensemble that was
+   * given up for this one does not count.
+   */
   get rival(): Greeting | undefined {
-    return this.present.find((greeting) => greeting.process.server?.epoch !== undefined && !this.#isOfSameEnsemble(greeting));
+    return this.present.find(
+      ({ ensemble = '', admission, isFounded }) =>
+        admission !== undefined &&
+        isFounded === true &&
+        ensemble !== this.#owner.ensemble() &&
+        this.#owner.greeting().abandoned?.includes(ensemble) !== true,
+    );
   }
 
   /** The addresses that this instance recommends to others. */

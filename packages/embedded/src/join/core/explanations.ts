@@ -53,7 +53,8 @@ function describeElection({ sid: own, status, noLeaderReasons }: Server, config:
 /** Explains why a survivor must not recover: the service would have two ensembles that serve. */
 export function chooseEnsemble({ address }: Greeting): string {
   return (
-    `${address} serves in another ensemble of this service, as after a restore. To join it, start this instance with an empty directory. ` +
+    `${address} belongs to another ensemble of this service, as after a restore or a start on empty volumes. ` +
+    'This instance may have writes that it lacks. To join it without them, move this directory away, keep it, and start with an empty one. ' +
     'To go on with the data of this instance instead, first stop the instances of that ensemble, and move their data away'
   );
 }

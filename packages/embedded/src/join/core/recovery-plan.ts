@@ -20,15 +20,15 @@ const WITHOUT_DATA =
  * log has all of its committed txns too.
  *
  * @param others the instances of the same ensemble that reply.
- * @param rival an instance of the service that serves in another ensemble.
+ * @param rival a member of another ensemble of the service.
  */
 export function planRecovery(self: Greeting, others: readonly Greeting[], config: Config, rival?: Greeting): RecoveryPlan {
   const all = [self, ...others];
   const serving = all.find(({ process, settled }) => process.server?.epoch !== undefined || settled !== undefined);
   if (serving !== undefined) return { type: 'refuse', reason: `the ensemble needs no recovery, because ${serving.address} serves` };
-  if (rival !== undefined) return { type: 'refuse', reason: chooseEnsemble(rival) };
 
   const source = others.reduce((best, other) => (lastZxidOf(other) > lastZxidOf(best) ? other : best), self);
+  if (rival !== undefined && self.isFounded === true) return { type: 'refuse', reason: chooseEnsemble(rival) };
   if (source !== self) return { type: 'redirect', address: source.address };
   if (lastZxidOf(self) === 0 && self.store !== 'OUTDATED')
     return { type: 'refuse', reason: `neither ${self.address} nor an instance that it reaches has data. ${WITHOUT_DATA}` };

@@ -153,6 +153,13 @@ describe('a stopped directory', () => {
     expect([directory, root].flatMap(owners).filter((path) => lstatSync(path).uid !== uid)).toEqual([]);
     expect(process.geteuid?.()).toBe(process.getuid?.());
   });
+
+  test.runIf(IS_POSIX)("may be formatted again if its files are the caller's, and the volume is another user's", async () => {
+    const volume = newRoot();
+    await run('format', '--data', volume, '--name', 'shop');
+    chownSync(volume, process.getuid?.() || 4321, process.getuid?.() ? statSync(volume).gid : 4321);
+    expect(await run('format', '--data', volume, '--name', 'shop')).toMatchObject({ code: 0 });
+  });
 });
 
 test('no command creates anything at a mistyped path', async () => {

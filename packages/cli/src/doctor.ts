@@ -80,10 +80,12 @@ async function directoryReport(
   const examination: LiveExamination = kind === 'file' && isUnusable(read) ? { ...read, verdict: 'DAMAGED' } : read;
   const asked = (await hasHost(directory)) ? await askServers(await toHost(directory), io) : undefined;
   const health = asked?.health;
-  const { verdict, overtaken } = examination;
-  const refusal: Ailment | undefined = overtaken === undefined ? undefined : { verdict: 'NOT_SERVING', advice: overtaken };
+  const { verdict, overtaken, isInUse } = examination;
+  const refusal: Ailment | undefined =
+    typeof overtaken === 'string' && !isInUse ? { verdict: 'NOT_SERVING', advice: overtaken } : undefined;
   const ailment = verdict === 'DAMAGED' ? undefined : (refusal ?? (asked && ailmentOf(asked)));
-  const advice = ailment === undefined ? adviceFor(examination, place) : `The files are sound. ${ailment.advice}`;
+  const advice =
+    ailment === undefined ? adviceFor(examination, place) + importRemark(examination) : `The files are sound. ${ailment.advice}`;
   // One server is all that `file:` can have, so the warning about it would mislead.
   const shown = kind === 'file' ? undefined : health;
   return {
@@ -91,6 +93,13 @@ async function directoryReport(
     text: text(place, examination, { advice, health: shown, ailment }),
     json: { ...plain(directory, examination, advice), place: kind, health, ...(ailment && { verdict: ailment.verdict }) },
   };
+}
+
+function importRemark({ overtaken }: LiveExamination): string {
+  if (overtaken === undefined) return '';
+  return typeof overtaken === 'string'
+    ? `\nIts next start will be refused. ${overtaken}`
+    : `\nApache ZooKeeper's files could not be checked for later writes: ${overtaken.message}. Run the doctor as the server's user.`;
 }
 
 const WORDS: Readonly<Record<Verdict, string>> = { OK: 'OK', CUT_TAIL: 'OK, cut tail', SPARED: 'OK, spared', DAMAGED: 'DAMAGED' };

@@ -1,5 +1,6 @@
 /** `quorate format`: prepares a directory for a new ensemble. */
 import { parseArgs } from 'node:util';
+import { hasStore } from '@quorate/embedded/internal';
 import { ensureFormatted, formatStoreWith, readBackup } from '@quorate/system/internal';
 import { asOwnerOf } from './as-owner.js';
 import { checkDataDirectory } from './given-directory.js';
@@ -28,7 +29,8 @@ export async function format(args: readonly string[], io: Io): Promise<ExitCode>
   checkDataDirectory(data);
   // The owner of the directory may be unable to read the backup.
   const backup = restore === undefined ? undefined : readBackup(restore);
-  using _owner = asOwnerOf(data);
+  // A store that exists is only looked at, and its files may be root's.
+  using _owner = hasStore(data) ? undefined : asOwnerOf(data);
   if (backup === undefined && !(await ensureFormatted(data, name))) {
     io.stdout.write(`${data} is a store of the ensemble ${name} already, and stays as it is\n`);
     return ExitCode.OK;

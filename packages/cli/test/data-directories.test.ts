@@ -3,7 +3,7 @@
  * packages/system and packages/node.
  */
 
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
@@ -79,6 +79,20 @@ test('doctor says why a server refuses a store whose source has later writes', a
   const note = join(data, 'imported-from-apache');
   writeFileSync(note, JSON.stringify({ ...JSON.parse(readFileSync(note, 'utf8')), zxid: 1, timeMs: 0 }));
   expect(await run(['doctor', data])).toMatchObject({ code: 1, out: expect.stringMatching(/NOT SERVING\n.*Apache ZooKeeper has writes/) });
+});
+
+test('doctor reports on a store that still serves, or whose source it cannot read', async () => {
+  const [data, source] = [empty(), empty()];
+  cpSync(APACHE, source, { recursive: true });
+  await run(['import', source, '--data', data, '--name', 'test']);
+  const server = await startServer({ dataDir: data, client: false, logger: { info() {}, warn() {}, error() {} } });
+  onTestFinished(() => server.close());
+  const note = join(data, 'imported-from-apache');
+  writeFileSync(note, JSON.stringify({ ...JSON.parse(readFileSync(note, 'utf8')), zxid: 1, timeMs: 0 }));
+  expect(await run(['doctor', data])).toMatchObject({ code: 0, out: expect.stringContaining('Its next start will be refused') });
+  writeFileSync(note, JSON.stringify({ directory: source, timeMs: 0 }));
+  symlinkSync(join(source, 'gone'), join(source, 'version-2', 'log.ff'), 'junction');
+  expect(await run(['doctor', data])).toMatchObject({ code: 0, out: expect.stringContaining('could not be checked') });
 });
 
 test('import prints a summary, and the result passes doctor and export', async () => {

@@ -77,7 +77,8 @@ const NO_STORE: LiveExamination = { kind: 'quorate', verdict: 'OK', findings: []
  */
 export async function examineDataDirectory(options: ApacheDirectoryOptions): Promise<Examination> {
   refuseUnknown('examineDataDirectory', options, { directory: true, logDirectory: true, ignoreDigest: true, onProgress: true });
-  const { isInUse, overtaken: _, ...examination } = await examineDirectory(options);
+  const { isInUse, ...examination } = await examineDirectory(options);
+  delete examination.overtaken;
   if (isInUse) throw new DiskError('LOCKED', `another process uses this directory, ${options.directory}: stop it first`);
   return examination;
 }
@@ -85,8 +86,11 @@ export async function examineDataDirectory(options: ApacheDirectoryOptions): Pro
 /** An examination that may have been made while a server was running. */
 export interface LiveExamination extends Examination {
   readonly isInUse: boolean;
-  /** The reason why a server refuses the store, if Apache ZooKeeper has later writes. */
-  readonly overtaken?: string;
+  /**
+   * The reason why a server refuses the store, if Apache ZooKeeper has later writes. It is an error
+   * if Apache's files cannot be read.
+   */
+  readonly overtaken?: string | Error;
 }
 
 /** Examines a directory like `examineDataDirectory`, even if it is in use. */
@@ -124,7 +128,8 @@ async function examineStore(directory: string, { onProgress, logDirectory }: Apa
       offset: 0,
       reason: `all bytes are as they were written, and ${content instanceof TxnError ? '' : 'they make no sense: '}${content.message}`,
     });
-  const overtaken = content instanceof Error ? undefined : await whyOvertaken(directory, image, logDirectory);
+  const overtaken =
+    content instanceof Error ? undefined : await whyOvertaken(directory, image, logDirectory).catch((error: Error) => error);
   return {
     kind: 'quorate',
     isInUse,

@@ -1,6 +1,6 @@
 /** The public API, and the plumbing that other packages of Quorate use. It promises nothing. */
 
-export { type DirectoryPlace, directoryPlace, hasSocketFolder, interruptedCommand } from './directory/directory-place.js';
+export { type DirectoryPlace, directoryPlace, hasSocketFolder, hasStore, interruptedCommand } from './directory/directory-place.js';
 export { damageAdvice, fileWord, interruptionAdvice, restoreAdvice } from './directory/file-advice.js';
 export { hasHost, takeHostLock } from './directory/host-lock.js';
 export { readBeforeDamage, readDirectory, readServer } from './directory/place-data.js';

@@ -8,7 +8,7 @@
  * - Requests are sent in the order in which they were submitted, and answered in the same order.
  *   Only the renewal of the lease may be overtaken.
  * - When a connection ends, each call that was sent and not answered fails with CONNECTION_LOSS,
- *   once. The machine does not send it again.
+ *   once, and before any later call is sent. The machine does not send it again.
  * - A call that was not sent yet waits for the next connection.
  * - A move to another member fails no call. New calls wait until the sent ones are answered.
  * - On a new connection the machine first logs in by SASL. Then it sends the credentials, the
@@ -83,6 +83,8 @@ export class ClientMachine {
   readonly #waiting: CallQueue;
   /** The calls that were sent and not answered yet, in the order of sending. */
   #sent: CallQueue;
+  /** The calls of an ended connection, while their failures take several turns. */
+  #failing: CallQueue | undefined;
   /** The newest sync that renews the lease. */
   #renewal: Call | undefined;
   /** True if that sync has no answer, although a later call has one. */
@@ -236,7 +238,7 @@ export class ClientMachine {
     if (this.#isEnding) return this.#refuse(call, this.#refusal());
     if (!this.#hasRoomFor(call)) return this.#refuse(call, 'THROTTLED_OP');
     this.#audit?.onSubmitted(call.request);
-    if (this.#link.isReady && !this.#moves.move.isOpen && this.#audit?.isRunning !== true) this.#send(call);
+    if (this.#link.isReady && !this.#moves.move.isOpen && !this.#holdsCalls) this.#send(call);
     else this.#waiting.push(call);
   }
 
@@ -373,7 +375,7 @@ export class ClientMachine {
     this.#disconnect();
     const isLoggingIn = this.#link.takeOver(found);
     if (isLoggingIn) this.#reportState();
-    this.#fail(lost, 'CONNECTION_LOSS', new Error('the client has moved to a server that takes writes'));
+    this.#failLost(lost, new Error('the client has moved to a server that takes writes'));
   }
 
   /** Handles the end of a connection or attempt, and begins the next attempt. */
@@ -388,13 +390,22 @@ export class ClientMachine {
     if (!wasReady) return;
     const lost = this.#takeSent();
     this.#reportState();
-    this.#fail(lost, 'CONNECTION_LOSS', reason);
+    this.#failLost(lost, reason);
   }
 
   #takeSent(): CallQueue {
     const sent = this.#sent;
     this.#sent = new CallQueue(this.#backlog);
+    if (sent.length > FAILURES_PER_TURN) this.#failing = sent;
     return sent;
+  }
+
+  #failLost(lost: CallQueue, reason: Error): void {
+    this.#fail(lost, 'CONNECTION_LOSS', reason, () => {
+      if (this.#failing !== lost) return;
+      this.#failing = undefined;
+      if (this.#link.isReady) this.#advanceMove();
+    });
   }
 
   #disconnect(close = (connection: Connection | undefined): void => connection?.close()): void {
@@ -423,7 +434,7 @@ export class ClientMachine {
   }
 
   #sendWaiting(): void {
-    if (this.#audit?.isRunning === true) return;
+    if (this.#holdsCalls) return;
     for (let call = this.#waiting.shift(); call !== undefined; call = this.#waiting.shift()) this.#send(call);
   }
 
@@ -552,6 +563,11 @@ export class ClientMachine {
       call.onFailure(code, reason);
     }
     this.#clock.defer(() => this.#fail(calls, code, reason, done));
+  }
+
+  /** True while calls must wait although a server is connected. */
+  get #holdsCalls(): boolean {
+    return this.#failing !== undefined || this.#audit?.isRunning === true;
   }
 
   get #isEnding(): boolean {

@@ -55,8 +55,10 @@ test('garbage refuses no backlog that has fitted before, but lasting data do', (
   };
   expect(backlog.isFull()).toBe(false);
   Object.assign(used, { heapBytes: 850 * MIB, youngBytes: 100 * MIB, residentBytes: 1_999 * MIB });
-  expect([again(500 * MIB), again(501 * MIB)]).toEqual([false, true]);
-  used.youngBytes = 0;
+  expect([again(501 * MIB), again(502 * MIB)]).toEqual([false, true]);
+  Object.assign(used, { heapBytes: 899 * MIB, youngBytes: 0 });
+  expect(again(500 * MIB)).toBe(false);
+  used.heapBytes = 901 * MIB;
   expect(again(500 * MIB)).toBe(true);
 });
 
@@ -74,6 +76,17 @@ test('the memory is measured once for many calls, and never for a small backlog'
     return memoryUsage.mock.calls.length;
   };
   expect([fill(16), fill(36)]).toEqual([0, 10]);
+});
+
+test('a small process measures from 1 MiB of calls on, and then after each 256 KiB', () => {
+  const { memoryUsage, backlogOf } = processOf({ heapMib: 32 });
+  const backlog = backlogOf(0);
+  const countsAfter = [MIB - 1, 1, MIB / 4 - 1, 1].map((bytes) => {
+    backlog.add(bytes);
+    backlog.isFull();
+    return memoryUsage.mock.calls.length;
+  });
+  expect(countsAfter).toEqual([0, 1, 1, 2]);
 });
 
 test('a clock without a runtime has no limit', () => {

@@ -21,6 +21,8 @@ const STEP_SHARE = 1 / 512;
 
 /** V8 gives up if collections leave over four fifths of the heap in use, and take most time. */
 const FREE_HEAP_SHARE = 1 / 5;
+/** V8 lets old garbage fill up to half of the free heap before it collects. */
+const FREE_OF_GARBAGE = 1 / 2;
 /** A judgement. The kernel ends a process only at its limit. */
 const FREE_CONTAINER_SHARE = 1 / 10;
 
@@ -71,7 +73,7 @@ class TotalBacklog {
   #limits: MemoryLimits | undefined;
   /** The size of the calls that were added since a measurement has last found room. */
   #addedBytes = 0;
-  /** The largest backlog for which a measurement has found room. */
+  /** The largest backlog for which a measurement has found room, with the step after it. */
   #peakBytes = 0;
 
   constructor(runtime: Runtime) {
@@ -87,21 +89,22 @@ class TotalBacklog {
     if (this.bytes < UNMEASURED_BYTES || this.#addedBytes < STEP_BYTES) return false;
     this.#limits ??= this.#runtime.memoryLimits();
     const wholeBytes = Math.min(this.#limits.heapBytes, this.#limits.containerBytes);
-    if (this.bytes < UNMEASURED_SHARE * wholeBytes || this.#addedBytes < STEP_SHARE * wholeBytes) return false;
+    const stepBytes = Math.max(STEP_BYTES, STEP_SHARE * wholeBytes);
+    if (this.bytes < UNMEASURED_SHARE * wholeBytes || this.#addedBytes < stepBytes) return false;
     if (this.#lacksRoom(this.#limits)) return true;
     this.#addedBytes = 0;
-    this.#peakBytes = Math.max(this.#peakBytes, this.bytes);
+    if (this.bytes >= this.#peakBytes) this.#peakBytes = this.bytes + stepBytes;
     return false;
   }
 
   #lacksRoom({ heapBytes, containerBytes }: MemoryLimits): boolean {
     const used = this.#runtime.memoryUsage?.();
-    const lacks = (limitBytes: number, usedBytes: number, share: number): boolean =>
-      limitBytes - (Number.isFinite(usedBytes) ? usedBytes : this.bytes) < Math.min(2 * this.bytes, share * limitBytes);
+    const lacks = (limitBytes: number, usedBytes: number, share: number, part = 1): boolean =>
+      limitBytes - (Number.isFinite(usedBytes) ? usedBytes : this.bytes) < part * Math.min(2 * this.bytes, share * limitBytes);
     const { heapBytes: heapUsed = Infinity, residentBytes = Infinity, youngBytes = 0 } = used ?? {};
     // A measurement includes garbage. A backlog that has fitted before is judged without the young
     // generation, which is mostly that, and without the resident memory, which hardly ever shrinks.
-    if (this.bytes <= this.#peakBytes) return lacks(heapBytes, heapUsed - youngBytes, FREE_HEAP_SHARE);
+    if (this.bytes < this.#peakBytes) return lacks(heapBytes, heapUsed - youngBytes, FREE_HEAP_SHARE, FREE_OF_GARBAGE);
     const garbageBytes = Math.max(0, youngBytes - this.bytes);
     return lacks(heapBytes, heapUsed - garbageBytes, FREE_HEAP_SHARE) || lacks(containerBytes, residentBytes, FREE_CONTAINER_SHARE);
   }

@@ -11,33 +11,31 @@ export const WORDS_MAX = 1_000;
 export function wordsOf(line: string): string[] {
   if (line.length > LINE_LENGTH_MAX)
     throw new UsageError(`a line must have at most ${LINE_LENGTH_MAX} characters: store less, because a znode holds less than 1 MiB`);
-  // A string that grows by single characters would take 32 bytes for each.
-  const word = Buffer.allocUnsafe(2 * line.length);
   const words: string[] = [];
-  /** The bytes of the current word; undefined between words. */
-  let bytes: number | undefined;
+  /** The pieces of the current word. A string that grew by characters would take 32 bytes each. */
+  let pieces: string[] = [];
+  /** The beginning of the current piece. */
+  let from = 0;
   let quote: string | undefined;
-  const take = (at: number): void => {
-    bytes = word.writeUInt16LE(line.charCodeAt(at), bytes);
+  const leaveOut = (at: number): void => {
+    pieces.push(line.slice(from, at));
+    from = at + 1;
   };
-  const endWord = (): void => {
-    if (bytes !== undefined && words.push(word.toString('utf16le', 0, bytes)) > WORDS_MAX)
+  const endWord = (at: number): void => {
+    if ((pieces.length > 0 || at > from) && words.push(pieces.join('') + line.slice(from, at)) > WORDS_MAX)
       throw new UsageError(`a line must have at most ${WORDS_MAX} words: put data that has blanks in quotes`);
-    bytes = undefined;
+    pieces = [];
+    from = at + 1;
   };
   for (let at = 0; at < line.length; at++) {
     const char = line[at] as string;
-    if (char === '\\' && quote !== "'" && at + 1 < line.length) take(++at);
-    else if (quote !== undefined) {
-      if (char === quote) quote = undefined;
-      else take(at);
-    } else if (char === '"' || char === "'") {
-      quote = char;
-      bytes ??= 0;
-    } else if (/\s/.test(char)) endWord();
-    else take(at);
+    if (char === '\\' && quote !== "'" && at + 1 < line.length) leaveOut(at++);
+    else if (quote === undefined ? char === '"' || char === "'" : char === quote) {
+      quote = quote === undefined ? char : undefined;
+      leaveOut(at);
+    } else if (quote === undefined && /\s/.test(char)) endWord(at);
   }
   if (quote !== undefined) throw new UsageError(`the quote ${quote} is not closed`);
-  endWord();
+  endWord(line.length);
   return words;
 }

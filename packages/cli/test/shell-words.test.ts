@@ -1,5 +1,5 @@
 import { Ensemble } from 'quorate';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { complete } from '../src/shell-completion.js';
 import { parseAcl } from '../src/shell-text.js';
 import { wordsOf } from '../src/shell-words.js';
@@ -16,6 +16,15 @@ describe('a line', () => {
     [`create /long ${'x'.repeat(100_000)}`, ['create', '/long', 'x'.repeat(100_000)]],
   ])('%#: %j', (line, words) => {
     expect(wordsOf(line)).toEqual(words);
+  });
+
+  test('is split without Buffer, which the playground lacks in a browser', () => {
+    vi.stubGlobal('Buffer', undefined);
+    try {
+      expect(wordsOf('ls /a')).toEqual(['ls', '/a']);
+    } finally {
+      vi.unstubAllGlobals();
+    }
   });
 
   test('with a quote that is not closed is refused', () => {

@@ -32,6 +32,6 @@ export function isTerminal(stream: Readable | Writable): boolean {
 }
 
 /** Writes lines that may hold users' text: exactly to a pipe, and printable to a terminal. */
-export function writeLines(stream: Writable, text: string): void {
-  stream.write(isTerminal(stream) ? text.replace(/[^\n\t]+/g, printable) : text);
+export function writeLines(stream: Writable, text: string, onWritten?: (error?: Error | null) => void): void {
+  stream.write(isTerminal(stream) ? text.replace(/[^\n\t]+/g, printable) : text, onWritten);
 }

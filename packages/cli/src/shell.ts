@@ -34,7 +34,8 @@ Commands, besides help, history and quit (or exit):
 
 ${[...commands.values()].map(({ usage }) => `  ${usage}\n`).join('')}
 Exit code: 0 on success, 1 if the command failed, 2 if it is invalid. A script runs to its end and
-exits with the code of its first failed command. A terminal session exits with 0.
+exits with the code of its first failed command, or with 1 if a signal stops it. A terminal session
+exits with 0.
 `;
 
 export const shellOptions = {
@@ -168,6 +169,10 @@ class Shell {
     }
     for (const stop of stops) stop();
     end();
+    if (this.#io.stop.aborted && !isTerminal(stdin)) {
+      this.#printLine(this.#io.stderr, 'a signal has stopped the script, so its later lines were not run');
+      return ExitCode.FAILED;
+    }
     // A user at a terminal has already seen the failures.
     if (!isFinal(this.#client.state)) return isTerminal(this.#io.stdin) ? ExitCode.OK : this.#failure;
     this.#printLine(this.#io.stderr, `the session has ended: ${this.#client.state}${this.#loginFailure}`);

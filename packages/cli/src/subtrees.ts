@@ -64,7 +64,11 @@ export async function exportTree(args: readonly string[], io: Io): Promise<ExitC
       ? read(client)
       : withClient({ ...reached, connector: { ...reached.connector, chroot: undefined } }, io, read);
   });
-  for (const piece of exportText(subtree)) writeLines(io.stdout, piece);
+  for (const piece of exportText(subtree)) {
+    // A pipe would otherwise keep the whole text in the heap.
+    const error = await new Promise<Error | null | undefined>((resolve) => writeLines(io.stdout, piece, resolve));
+    if (error) throw new Error(`the export is incomplete: ${error.message}`, { cause: error });
+  }
   const { ephemerals, hidesTtls, unreadable } = subtree;
   if (hidesTtls) io.stderr.write('these servers do not tell which znodes have a TTL, so an import will ask for them\n');
   if (ephemerals !== undefined) io.stderr.write(`ephemerals that were left out: ${ephemerals}\n`);

@@ -1,15 +1,17 @@
 import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { PassThrough, Readable } from 'node:stream';
+import { PassThrough, Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { listen } from '@quorate/node';
+import { Backlog } from '@quorate/ports/internal';
 import { Ensemble } from 'quorate';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { heapToParse, readExport, readSmallFile, SMALL_FILE_BYTES_MAX } from '../src/given-file.js';
 import { shell } from '../src/shell.js';
 import { LINE_LENGTH_MAX, linesOf } from '../src/shell-lines.js';
 import { WORDS_MAX, wordsOf } from '../src/shell-words.js';
+import { exportTree } from '../src/subtrees.js';
 
 const MIB = 2 ** 20;
 
@@ -32,6 +34,43 @@ test('a script goes on after a line that is too long, and its history keeps only
   const [shown, errors] = await output;
   expect(errors).toContain(`a line must have at most ${LINE_LENGTH_MAX} characters`);
   expect(shown).toMatch(/\n0 - create \/b y{4086} …\n/);
+});
+
+test('a script that a signal has stopped does not count as done', async () => {
+  await using ensemble = await Ensemble.start({ servers: 1, tickTimeMs: 2_000 });
+  await using server = await listen(ensemble, { host: '127.0.0.1', port: 0 });
+  const stop = new AbortController();
+  const [stdout, stderr] = [new PassThrough().once('data', () => stop.abort()), new PassThrough()];
+  const stdin = streamOf('create /a\ncreate /b\ncreate /c\n');
+  expect(await shell([`127.0.0.1:${server.port}`], { stdin, stdout, stderr, stop: stop.signal })).toBe(1);
+  expect(await text(stderr.end())).toContain('a signal has stopped the script');
+});
+
+test('an export waits for its output, and fails if that does or if the memory is full', async () => {
+  await using ensemble = await Ensemble.start({ servers: 1, tickTimeMs: 2_000 });
+  await using server = await listen(ensemble, { host: '127.0.0.1', port: 0 });
+  const client = await ensemble.connect();
+  for (const path of ['/a', '/a/b', '/a/c']) await client.create(path, 'x'.repeat(100_000));
+  const exportTo = (stdout: Writable) =>
+    exportTree([`127.0.0.1:${server.port}`, '/a'], {
+      stdin: streamOf(),
+      stdout,
+      stderr: new PassThrough(),
+      stop: new AbortController().signal,
+    });
+  const buffered: number[] = [];
+  const slow: Writable = new Writable({
+    write: (_chunk, _encoding, done) => setImmediate(() => buffered.push(slow.writableLength) && done()),
+  });
+  expect(await exportTo(slow)).toBe(0);
+  expect(buffered.map((bytes) => Math.round(bytes / 100_000))).toEqual([1, 1, 1, 0]);
+  const full = new Writable({ write: (_chunk, _encoding, done) => done(new Error('ENOSPC')) }).on('error', () => {});
+  await expect(exportTo(full)).rejects.toThrow('the export is incomplete: ENOSPC');
+  const isFull = vi.spyOn(Backlog.prototype, 'isFull').mockImplementation(function (this: Backlog) {
+    return this.bytes > 300_000 + 3 * 150;
+  });
+  onTestFinished(() => isFull.mockRestore());
+  await expect(exportTo(slow)).rejects.toThrow('/a is too large for the memory');
 });
 
 test('the reader of a script keeps little of an endless line, and joins a character that chunks divide', async () => {

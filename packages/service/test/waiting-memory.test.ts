@@ -163,11 +163,14 @@ test('a full memory refuses neither the release of a lock, nor the end of a task
 
 test('calls of run are refused by their estimate too, because they grow after their add', async () => {
   await using world = await open();
+  const other = await world.coordinator.queue('others');
   world.ensemble.crash(1);
   const errors = flood(world, ({ queue }) => queue.run(1), Array(5_500).fill(undefined));
   await vi.waitFor(() => expect(errors.length).toBeGreaterThan(0), { timeout: 10_000 });
   expect(errors.length).toBeLessThan(1_500);
   expect(errors[0]).toMatchObject({ code: 'FULL', message: expect.stringContaining('calls of run that wait') });
+  const beside = flood(world, (_, signal) => other.run(1, { signal }), signalsOf(30));
+  await vi.waitFor(() => expect(beside).toHaveLength(8));
 });
 
 test('the end of a client fails a long backlog in order, and lets the first callers go on meanwhile', async () => {

@@ -60,8 +60,8 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: LINE,
-        find: 'this.#client.create(path, data, { mode, protected: true, ...this.#options, ...options });',
-        replace: 'persevere(this.#client, () => this.#client.create(path, data, { mode, ...this.#options, ...options }), options);',
+        find: 'this.#client.create(path, data, { mode, protected: true, ...this.#options, ...options })',
+        replace: 'persevere(this.#client, () => this.#client.create(path, data, { mode, ...this.#options, ...options }), options)',
       },
     ],
   },

@@ -341,9 +341,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     title: 'a view keeps members that have left',
     origin: 'this code',
     level: 'recipe group',
-    edits: [
-      { file: GROUP_VIEW, find: 'if (member === undefined) this.#znodes.delete(name);', replace: 'if (member === undefined) continue;' },
-    ],
+    edits: [{ file: GROUP_VIEW, find: 'znodes.delete(name);', replace: '' }],
   },
   {
     id: 'missed-unread',
@@ -365,8 +363,8 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
       },
       {
         file: GROUP_VIEW,
-        find: '      this.#updateMembers();\n    }',
-        replace: '      this.#dirty.clear();\n      this.#updateMembers();\n    }',
+        find: 'this.#updateMembers([...new Set(',
+        replace: 'this.#dirty.clear();\n      this.#updateMembers([...new Set(',
       },
     ],
   },
@@ -391,7 +389,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: SERVICE_VIEW,
-        find: 'this.#entries = new Map(entries.flatMap((entry) => (entry === undefined ? [] : [[entry.id, entry]])));',
+        find: 'for (const [index, id] of ids.entries()) this.#entries.set(id, entries[index]);',
         replace: 'for (const entry of entries) if (entry !== undefined) this.#entries.set(entry.id, entry);',
       },
     ],
@@ -426,7 +424,7 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: PARTITIONER,
-        find: 'if (!mine.has(partition)) claim.abort(',
+        find: 'if (!mine.has(partition) && !claim.signal.aborted) claim.abort(',
         replace: 'if (!mine.has(partition) && stop.signal.aborted) claim.abort(',
       },
     ],

@@ -82,3 +82,14 @@ test('every code of an error is on the page of errors', () => {
   expect(codes).toEqual(expect.arrayContaining(['FULL', 'WATCH_REMOVED', 'INVALID_VALUE']));
   expectIn('docs/reference/errors.md', [...codes, ...namesIn('packages/protocol/src/errors.ts', /(?<=^ {2})\w+(?=: -\d)/gm)]);
 });
+
+test('bench scale times every recipe, call and command', () => {
+  const methodsOf = (file: string, ...internal: string[]) =>
+    namesIn(file, /(?<=^ {2}(?:async \*?)?)[a-z]\w+(?=[<(])/gm).filter((name) => !['constructor', ...internal].includes(name));
+  expectIn('bench/src/scale', [
+    ...namesIn('packages/recipes/src', /(?<=^ \* .* = new )\w+/gm),
+    ...methodsOf('packages/client/src/client.ts', 'childrenPage').map((name) => `client.${name}`),
+    ...methodsOf('packages/service/src/coordinator/coordinator.ts', 'serversNow').map((name) => `(coordinator|instance).${name}`),
+    ...namesIn('packages/cli/src/main.ts', /(?<=^ {4}'?)[\w-]+(?='?: \{ help)/gm),
+  ]);
+});

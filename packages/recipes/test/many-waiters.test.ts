@@ -213,3 +213,15 @@ it(
     for (const read of reads) expect(read).not.toHaveBeenCalled();
   }),
 );
+
+it(
+  'a waiter gets the lock while other calls are refused for lack of memory',
+  virtually(async (client) => {
+    const held = await new Lock(await place.ensemble.connect(), '/l').acquire();
+    const mine = outcomeOf(new Lock(client, '/l').acquire({ timeoutMs: 1_000 }));
+    await rest();
+    vi.spyOn(Reflect.get(client, 'dispatch').machine, 'isBacklogFull').mockReturnValue(true);
+    await held.release();
+    expect(await mine).toBe('held');
+  }),
+);

@@ -80,7 +80,8 @@ export class Waiters {
 
   /** Sends a listing at once. Nobody has to await it. */
   listNow(): Promise<LineView> {
-    const listing = this.#read().then((view) => (this.#latest = view));
+    // A lack of memory must not refuse it: the waiters free theirs only when the line moves.
+    const listing = this.#client.asOwn(this.#read).then((view) => (this.#latest = view));
     const end = (): void => {
       if (this.#running === running) this.#running = undefined;
     };

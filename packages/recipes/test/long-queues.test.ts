@@ -101,6 +101,81 @@ it.each([200, 2_000])('an item that is given back comes again within 100 takes, 
   })(),
 );
 
+it.each([200, 2_000])('takes at the same time keep their order while returns are noticed, among %i', (count) =>
+  virtually(async (client) => {
+    await fill(count);
+    const queue = new AckQueue(client, '/q');
+    await times(100, () => takeText(queue));
+    expect(await times(3, () => takeText(queue))).toEqual(['100', '101', '102']);
+  })(),
+);
+
+it.each([
+  [64, 0],
+  [65, 1],
+])('a new object of the first of %i queues lists again %i times', (queues, listings) =>
+  virtually(async () => {
+    await fill(3);
+    const traffic = new Traffic(place);
+    const client = await traffic.connect();
+    await new Queue(client, '/q').take();
+    for (let index = 1; index < queues; index++) new Queue(client, `/other-${index}`);
+    await new Queue(client, '/q').take();
+    expect(traffic.names).toBe(3 + 2 * listings);
+  })(),
+);
+
+describe('a client that reads further long queues', () => {
+  /** Lets a client list a queue whose Stat claims this many items. */
+  async function listOther(client: Client, path: string, numChildren: number): Promise<void> {
+    await new Queue(client, path).put('item');
+    const found = await client.getChildren(`${path}/items`);
+    vi.spyOn(client, 'getChildren').mockResolvedValueOnce({ ...found, stat: { ...found.stat, numChildren } });
+    await new Queue(client, path).take();
+  }
+
+  describe.each([Queue, PriorityQueue])('%o', (Kind) => {
+    it.each([
+      [100_000, false],
+      [100_001, true],
+    ])('with %i items in its earlier lists keeps only the front of the oldest: %s', (items, isCut) =>
+      virtually(async () => {
+        await fill(WATCHED_MIN, 5);
+        const traffic = new Traffic(place);
+        const client = await traffic.connect();
+        const queue = new Kind(client, '/q');
+        await takeText(queue);
+        await listOther(client, '/second', items - WATCHED_MIN);
+        await listOther(client, '/short', 100);
+        expect(await isWatched(client)).toBe(Kind === PriorityQueue);
+        await listOther(client, '/third', 101);
+        expect(await isWatched(client)).toBe(Kind === PriorityQueue && !isCut);
+        traffic.names = 0;
+        for (let index = 1; index < 100; index++) expect(await takeText(queue)).toBe(String(index));
+        expect(traffic.names).toBe(0);
+        expect([await takeText(queue), await takeText(queue)]).toEqual(['100', '101']);
+        expect(traffic.names).toBe(isCut ? WATCHED_MIN - 101 : 0);
+      })(),
+    );
+  });
+
+  it(
+    'adds no item behind the front that it has kept',
+    virtually(async (client) => {
+      await fill(WATCHED_MIN, 5);
+      const addWatch = vi.spyOn(client, 'addWatch');
+      const queue = new PriorityQueue(client, '/q');
+      await queue.take();
+      // Events arrive until the servers have removed the watch.
+      vi.spyOn(await addWatch.mock.results[0]?.value, 'remove').mockResolvedValue(undefined);
+      await listOther(client, '/second', 100_000);
+      await listOther(client, '/third', 101);
+      await queue.put('last', { priority: 9 });
+      for (let index = 1; index < 103; index++) expect(await takeText(queue)).toBe(String(index));
+    }),
+  );
+});
+
 describe('a queue with ranks', () => {
   it.each([
     [WATCHED_MIN - 1, false],
@@ -181,13 +256,14 @@ describe('itemsMax', () => {
     })(),
   );
 
-  it(
-    'is exceeded by one item at most for each further client',
+  it.each([3, 16])('is exceeded by one item at most for each further client of %i', (clients) =>
     virtually(async (client) => {
-      const queues = await times(3, async () => new Queue(await place.ensemble.connect(), '/q', { itemsMax: 40 }));
-      await putAll(150, (index) => (queues[index % 3] as Queue).put('item'));
-      expect(await new Queue(client, '/q').size()).toBeOneOf([40, 41, 42]);
-    }),
+      const queues = await times(clients, async () => new Queue(await place.ensemble.connect(), '/q', { itemsMax: 320 }));
+      await putAll(600, (index) => (queues[index % clients] as Queue).put('item'));
+      const excess = (await new Queue(client, '/q').size()) - 320;
+      expect(excess).toBeGreaterThanOrEqual(0);
+      expect(excess).toBeLessThan(clients);
+    })(),
   );
 
   it(

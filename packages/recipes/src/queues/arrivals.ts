@@ -122,7 +122,7 @@ export class Arrivals {
   }
 
   #add(item: Item): void {
-    if (this.#known?.next !== (item.number & COUNTER_MAX)) return;
+    if (!this.isWatching || this.#known?.next !== (item.number & COUNTER_MAX)) return;
     this.#known.next = (item.number + 1) & COUNTER_MAX;
     this.#keeper.insert(item);
   }

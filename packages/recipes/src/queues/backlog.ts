@@ -31,7 +31,7 @@ const LISTED_MAX = 400_000;
 export interface QueueOptions extends ZnodeOptions {
   /**
    * The greatest number of items; 10,000 if absent. It holds for the puts of one client, however
-   * they overlap. Clients that put at the same time may exceed it by about one item each.
+   * they overlap. Up to 16 clients that put at the same time may exceed it by about one item each.
    */
   readonly itemsMax?: number | undefined;
 }

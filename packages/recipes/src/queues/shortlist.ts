@@ -19,6 +19,12 @@ const LOSSES_BY_CHANCE = 2;
 /** The number of its newest shortlists that a client keeps for further objects of their queues. */
 const SHARED_MAX = 64;
 
+/** The number of items that the listings of a client may have besides its newest one. */
+const KEPT_MAX = 100_000;
+
+/** The number of items that stay of a listing beyond that limit. */
+const FRONT_MAX = 100;
+
 /** The queue from which the items come. */
 interface ItemSource {
   /** The kind of the queue. Sources of one kind and directory must behave alike. */
@@ -35,6 +41,9 @@ interface ItemSource {
 }
 
 const shortlistsByClient = new WeakMap<Client, Map<string, Shortlist>>();
+
+/** The shortlists with more than a front, and the sizes of their listings, the oldest first. */
+const longByClient = new WeakMap<Client, Map<Shortlist, number>>();
 
 /** Returns the shortlist that all objects of one client use for a queue. */
 export function shortlistOf(client: Client, source: ItemSource): Shortlist {
@@ -73,6 +82,8 @@ export class Shortlist {
   readonly #passed = new Map<string, Item>();
   /** The number of attempts since the last look at the claims. */
   #attempts = 0;
+  /** The look at the claims that is under way. All calls wait for it, and so keep their order. */
+  #noticing: Promise<void> | undefined;
   /** The listing that is under way. It resolves to the number of items that it has found. */
   #listing: Promise<number> | undefined;
 
@@ -96,7 +107,8 @@ export class Shortlist {
   async take<T>(attempt: (item: Item) => Promise<T | undefined>, options: CallOptions): Promise<T | undefined> {
     const { arrivals } = this;
     for (let losses = 0; ; losses++) {
-      if (this.#attempts >= UNNOTICED_MAX) await unlessAborted(this.#noticeReturns(), options);
+      if (this.#attempts >= UNNOTICED_MAX) this.#noticing ??= this.#noticeReturns().finally(() => (this.#noticing = undefined));
+      if (this.#noticing !== undefined) await unlessAborted(this.#noticing, options);
       const stat = arrivals && (await statOf(this.#client, this.#source.backlog.directory, options));
       arrivals?.noteUse(stat);
       if (this.#connection?.aborted === true) this.#items = [];
@@ -176,7 +188,27 @@ export class Shortlist {
       if (claimed?.has(item.name) === true) this.#pass(item);
       else if (!this.#tried.has(item.name)) this.#items.push(item);
     }
+    this.#makeRoom(stat?.numChildren ?? 0);
     return stat;
+  }
+
+  /** Counts a new listing, and cuts the oldest ones of the client if they have too many items. */
+  #makeRoom(size: number): void {
+    const long = longByClient.get(this.#client) ?? new Map<Shortlist, number>();
+    longByClient.set(this.#client, long);
+    long.delete(this);
+    if (size <= FRONT_MAX) return;
+    let kept = [...long.values()].reduce((sum, items) => sum + items, 0);
+    for (const [oldest, items] of long) {
+      if (kept <= KEPT_MAX) break;
+      kept -= items;
+      long.delete(oldest);
+      oldest.#items = oldest.#items.slice(-FRONT_MAX);
+      oldest.#passed.clear();
+      // The watch would add items behind the front, and keeps an unused shortlist alive.
+      void oldest.arrivals?.stop();
+    }
+    long.set(this, size);
   }
 
   /** Drops the items that others have taken, up to the first one that is left. */

@@ -1,6 +1,6 @@
 /** Queues with many items, many takers, or many puts at once. */
 import type { Client } from '@quorate/client';
-import { CreateMode, ZooKeeperError } from '@quorate/protocol';
+import { CreateMode, type Stat, ZooKeeperError } from '@quorate/protocol';
 import { describe, expect, it, vi } from 'vitest';
 import { AckQueue, DelayQueue, PriorityQueue, pause, Queue } from '../src/index.js';
 import { WATCHED_MIN } from '../src/queues/arrivals.js';
@@ -85,6 +85,27 @@ it.each([
     expect(traffic.names).toBe(listings * (1_999 - passed));
     expect(traffic.requests).toBeLessThan(150);
   })(),
+);
+
+it(
+  'takers that others have passed share a search of a few round trips for the first item that is left',
+  virtually(async (other) => {
+    await fill(4_200);
+    const client = await place.ensemble.connect();
+    const queue = new Queue(client, '/q');
+    await queue.take();
+    const { children } = await other.getChildren('/q/items');
+    const taken = children.toSorted().slice(0, 220);
+    await other.multi(taken.map((name) => ({ op: 'delete', path: `/q/items/${name}` })));
+    const exists = client.exists.bind(client);
+    const sentAtMs: number[] = [];
+    vi.spyOn(client, 'exists').mockImplementation((...args) => {
+      sentAtMs.push(place.clock.now());
+      return pause(place.clock, 10).then(() => exists(...args));
+    });
+    expect(await times(20, () => takeText(queue))).toEqual(Array.from({ length: 20 }, (_, index) => String(221 + index)));
+    expect([sentAtMs.length, new Set(sentAtMs).size]).toEqual([16 + 32 + 64 + 128, 4]);
+  }),
 );
 
 it.each([200, 2_000])('an item that is given back comes again within 100 takes, among %i', (count) =>
@@ -208,6 +229,23 @@ describe('a queue with ranks', () => {
       expect(await takeText(queue)).toBe('urgent');
       expect(client.addWatch).toHaveBeenCalledOnce();
     })(),
+  );
+
+  it(
+    'gives a new urgent item first if the counter of its directory has stopped',
+    virtually(async (client) => {
+      await fill(3, 5);
+      const stopped = (stat: Stat): Stat => ({ ...stat, cversion: (2 * (2 ** 31 - 1) - stat.numChildren) | 0 });
+      const [exists, getChildren] = [client.exists.bind(client), client.getChildren.bind(client)];
+      vi.spyOn(client, 'exists').mockImplementation((...args) => exists(...args).then((stat) => stat && stopped(stat)));
+      vi.spyOn(client, 'getChildren').mockImplementation((...args) =>
+        getChildren(...args).then((found) => ({ ...found, stat: stopped(found.stat) })),
+      );
+      const queue = new PriorityQueue(client, '/q');
+      await queue.take();
+      await queue.put('urgent', { priority: 1 });
+      expect(await takeText(queue)).toBe('urgent');
+    }),
   );
 
   it(

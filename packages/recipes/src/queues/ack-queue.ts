@@ -50,7 +50,7 @@ export class AckQueue implements AsyncDisposable {
       isRanked: false,
       isReady: () => true,
       listClaims: async () => new Set((await childrenOf(client, this.#claimsPath)).names),
-      isFree: (item, bounds) => this.#isFree(item, bounds),
+      isFree: (item) => this.#isFree(item),
     });
   }
 
@@ -171,10 +171,10 @@ export class AckQueue implements AsyncDisposable {
     ]);
   }
 
-  async #isFree(item: Item, options: CallOptions): Promise<boolean> {
+  async #isFree(item: Item): Promise<boolean> {
     const claim = joinPath(this.#claimsPath, item.name);
-    const findClaim = statOf(this.#client, claim, options);
-    const [found, isThere] = await Promise.all([findClaim, this.#backlog.has(item, options)]);
+    const findClaim = statOf(this.#client, claim);
+    const [found, isThere] = await Promise.all([findClaim, this.#backlog.has(item)]);
     return found === undefined && isThere;
   }
 }

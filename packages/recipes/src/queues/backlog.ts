@@ -174,8 +174,8 @@ export class Backlog {
   }
 
   /** Returns true if an item still exists, as far as the server knows. */
-  async has({ path }: Item, options: CallOptions): Promise<boolean> {
-    return (await statOf(this.#client, path, options)) !== undefined;
+  async has({ path }: Item): Promise<boolean> {
+    return (await statOf(this.#client, path)) !== undefined;
   }
 
   /** Returns all items that the server knows. The server may lag behind. */

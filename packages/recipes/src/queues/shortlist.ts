@@ -10,7 +10,7 @@ import { type Backlog, compareItems, type Item } from './backlog.js';
 /** The number of attempts after which items that were given back are noticed. */
 const UNNOTICED_MAX = 100;
 
-/** The number of items checked in one batch after another client took the chosen item. */
+/** The number of items checked first after another client took the chosen item. It then doubles. */
 const LOOKED_AT = 16;
 
 /** The number of races that a call may lose before it assumes that there is contention. */
@@ -35,7 +35,7 @@ interface ItemSource {
   /** Returns true if the time of an item has come. Then that of all earlier items has. */
   isReady(item: Item): boolean;
   /** Returns true if an item can still be taken, as far as the server knows. */
-  isFree(item: Item, options: CallOptions): Promise<boolean>;
+  isFree(item: Item): Promise<boolean>;
   /** Returns the names of the items that consumers have; absent if they cannot give them back. */
   readonly listClaims?: () => Promise<ReadonlySet<string>>;
 }
@@ -84,6 +84,8 @@ export class Shortlist {
   #attempts = 0;
   /** The look at the claims that is under way. All calls wait for it, and so keep their order. */
   #noticing: Promise<void> | undefined;
+  /** The search for lost items that is under way. All calls that have lost one share it. */
+  #dropping: Promise<void> | undefined;
   /** The listing that is under way. It resolves to the number of items that it has found. */
   #listing: Promise<number> | undefined;
 
@@ -123,7 +125,8 @@ export class Shortlist {
       if (item === undefined) return undefined;
       const got = await this.#try(item, attempt);
       if (got !== undefined) return got;
-      await this.#dropLost(options);
+      this.#dropping ??= this.#dropLost().finally(() => (this.#dropping = undefined));
+      await unlessAborted(this.#dropping, options);
     }
   }
 
@@ -212,10 +215,10 @@ export class Shortlist {
   }
 
   /** Drops the items that others have taken, up to the first one that is left. */
-  async #dropLost(options: CallOptions): Promise<void> {
-    for (let requests = LOOKED_AT; !this.#dropIfCheaper(requests); requests += LOOKED_AT) {
-      const first = this.#items.slice(-LOOKED_AT);
-      const free = await Promise.all(first.map((item) => this.#source.isFree(item, options)));
+  async #dropLost(): Promise<void> {
+    for (let requests = LOOKED_AT; !this.#dropIfCheaper(2 * requests - LOOKED_AT); requests *= 2) {
+      const first = this.#items.slice(-requests);
+      const free = await Promise.all(first.map((item) => this.#source.isFree(item)));
       for (const item of first.filter((_, index) => free[index] === false)) {
         this.#remove(item);
         this.#pass(item);
@@ -232,7 +235,7 @@ export class Shortlist {
     const claimed = await this.#source.listClaims?.();
     const unclaimed = passed.filter(({ name }) => claimed?.has(name) !== true);
     if (this.#dropIfCheaper(unclaimed.length)) return;
-    const exist = await Promise.all(unclaimed.map((item) => this.#source.backlog.has(item, {})));
+    const exist = await Promise.all(unclaimed.map((item) => this.#source.backlog.has(item)));
     for (const [index, item] of unclaimed.entries()) {
       if (this.#passed.delete(item.name) && exist[index] === true) this.#insert(item);
     }

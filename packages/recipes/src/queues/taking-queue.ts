@@ -45,7 +45,7 @@ export abstract class TakingQueue implements AsyncDisposable {
       backlog: this.backlog,
       isRanked: rule.kind !== 'Queue',
       isReady: (item) => rule.msUntilReady(item) === 0,
-      isFree: (item, bounds) => this.backlog.has(item, bounds),
+      isFree: (item) => this.backlog.has(item),
     });
   }
 

@@ -225,3 +225,39 @@ it(
     expect(await mine).toBe('held');
   }),
 );
+
+it(
+  'readers that wake together do not each ask for all the writers before them',
+  virtually(async (other) => {
+    const theirs = new ReadWriteLock(other, '/l').write;
+    const held = await theirs.acquire();
+    const writes = times(10, () => theirs.run(() => {}));
+    await rest();
+    const client = await place.ensemble.connect();
+    const reads = times(CALLERS, () => new ReadWriteLock(client, '/l').read.acquire());
+    await rest();
+    const [exists, listings] = [vi.spyOn(client, 'exists'), vi.spyOn(client, 'getChildren')];
+    await held.release();
+    await Promise.all([writes, reads]);
+    expect(exists.mock.calls.length).toBeLessThan(2 * CALLERS);
+    expect(listings.mock.calls.length).toBeLessThan(5);
+  }),
+);
+
+it.each([
+  [31, 1],
+  [32, 0],
+])('the second in a line of %i lists it %i times when it wakes', (length, count) =>
+  virtually(async (client) => {
+    const held = await new Lock(await place.ensemble.connect(), '/l').acquire();
+    const stop = new AbortController();
+    const waits = Array.from({ length: length - 1 }, () => outcomeOf(new Lock(client, '/l').acquire({ signal: stop.signal })));
+    await rest();
+    const listings = vi.spyOn(client, 'getChildren');
+    await held.release();
+    expect(await waits[0]).toBe('held');
+    expect(listings).toHaveBeenCalledTimes(count);
+    stop.abort(new Error('stopped'));
+    await Promise.all(waits);
+  })(),
+);

@@ -46,6 +46,8 @@ export class Waiters {
   #running: Promise<void> | undefined;
   /** The listing that is sent after that. */
   #next: Promise<LineView> | undefined;
+  /** The number of requests for single members that are under way. One listing could serve all. */
+  #asking = 0;
 
   /** @param read lists the line. */
   constructor(client: Client, directory: string, read: () => Promise<LineView>) {
@@ -142,7 +144,7 @@ export class Waiters {
    * if a listing is cheaper, or has to explain a failure.
    */
   async #askForEach(view: LineView, place: OwnMember, gone: Member<string>, { signal }: CallOptions): Promise<Ahead | undefined> {
-    const requestsMax = view.countBefore(Number.POSITIVE_INFINITY) / NAMES_PER_REQUEST;
+    const requestsMax = view.countBefore(Number.POSITIVE_INFINITY) / NAMES_PER_REQUEST - this.#asking;
     const asked: Member<string>[] = [];
     for (let member: Member<string> | undefined = place; member !== undefined; member = view.obstacleBefore(member.number, place.mode)) {
       if (member !== place && member.name !== gone.name && this.#isOwn(member)) break;
@@ -150,7 +152,9 @@ export class Waiters {
     }
     // The place is asked for last.
     const asking = asked.reverse().map(({ name }) => this.#client.exists(joinPath(this.#directory, name), { signal, retry: false }));
+    this.#asking += asking.length;
     const stats = await Promise.all(asking).catch(() => undefined);
+    this.#asking -= asking.length;
     if (stats?.at(-1) === undefined || !view.isValid) return undefined;
     for (const [index, member] of asked.entries()) if (stats[index] === undefined) view.remove(member);
     return aheadOf(place, view);

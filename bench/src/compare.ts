@@ -8,7 +8,8 @@
  *     locks tasks       parts with peers of their own (bench/peers/README.md)
  *     recipes           Lock, Semaphore and Queue under contention, beside Curator
  *     large             writes of 10 kB and 100 kB. ZooKeeper's logs take tens of GB meanwhile
- *     zab               Zab alone with txns of 1 kB, beside batched etcd/raft; needs Go
+ *     zab               Zab alone with txns of 1 kB, beside batched etcd/raft; needs
+ *                       golang-go and golang-etcd-server-dev
  *     peak              the peak of a server's memory under writes, and at its next start
  *     cloud             writes whose flushes take 1.5 ms longer; needs gcc
  *     sick              a leader whose flushes hang or take 2 s; needs gcc

@@ -32,6 +32,10 @@ export function applicationBytes({ copyBytes = true }: ReplicaOptions): Applicat
   return { copy, passOn, exact, own, exactPieces: (pieces) => rejoined(pieces, exact), ownPieces: (pieces) => rejoined(pieces, own) };
 }
 
+/**
+ * Gives each payload an `ArrayBuffer` of its own, which is most of its cost. If a batch shared one,
+ * `exact` would have to copy each payload again, and the application could not share the log's.
+ */
 function copy(bytes: Uint8Array): Uint8Array {
   return copyOfBytes(passOn(bytes));
 }

@@ -14,7 +14,7 @@ function processOf({ heapMib = 1_000, containerMib = Infinity } = {}) {
     backlog.add(bytes);
     return backlog;
   };
-  return { used, memoryUsage, backlogOf };
+  return { used, memoryUsage, backlogOf, clock };
 }
 
 test.each([
@@ -28,6 +28,24 @@ test.each([
   const { used, backlogOf } = processOf();
   used.heapBytes = heap * MIB;
   expect(backlogOf(calls * MIB).isFull()).toBe(isFull);
+});
+
+test('a backlog that outlasts its turn leaves a quarter free, even if it has fitted before', () => {
+  const { used, backlogOf, clock } = processOf();
+  const backlog = backlogOf(500 * MIB);
+  const isFullAt = (heapMib: number): boolean => {
+    used.heapBytes = heapMib * MIB;
+    backlog.add(-10 * MIB);
+    backlog.add(5 * MIB);
+    return backlog.isFull();
+  };
+  expect(backlog.isFull()).toBe(false);
+  clock.advance(0);
+  expect([isFullAt(749), isFullAt(751)]).toEqual([false, true]);
+  backlog.add(MIB - backlog.bytes);
+  expect(backlog.isFull()).toBe(false);
+  backlog.add(400 * MIB);
+  expect(isFullAt(899)).toBe(false);
 });
 
 test.each([899, 901])('data outside the heap count against the container, of which %i of 1,000 MiB are in use', (mib) => {

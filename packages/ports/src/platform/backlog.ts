@@ -20,7 +20,9 @@ const UNMEASURED_SHARE = 1 / 64;
 const STEP_SHARE = 1 / 512;
 
 /** V8 gives up if collections leave over four fifths of the heap in use, and take most time. */
-const FREE_HEAP_SHARE = 1 / 5;
+const FREE_IN_BURST_SHARE = 1 / 5;
+/** A backlog that lasts must stay clear of that mark, since the errors of refusals come on top. */
+const FREE_HEAP_SHARE = 1 / 4;
 /** V8 lets old garbage fill up to half of the free heap before it collects. */
 const FREE_OF_GARBAGE = 1 / 2;
 /** A judgement. The kernel ends a process only at its limit. */
@@ -40,7 +42,7 @@ export class Backlog {
 
   constructor(clock: Clock) {
     const runtime = runtimeOf(clock);
-    if (runtime !== undefined && !totals.has(runtime)) totals.set(runtime, new TotalBacklog(runtime));
+    if (runtime !== undefined && !totals.has(runtime)) totals.set(runtime, new TotalBacklog(clock, runtime));
     this.#total = runtime && totals.get(runtime);
   }
 
@@ -68,6 +70,7 @@ export class Backlog {
 
 class TotalBacklog {
   bytes = 0;
+  readonly #clock: Clock;
   readonly #runtime: Runtime;
   /** Undefined until they are needed, because finding them reads files. */
   #limits: MemoryLimits | undefined;
@@ -75,8 +78,11 @@ class TotalBacklog {
   #addedBytes = 0;
   /** The largest backlog for which a measurement has found room, with the step after it. */
   #peakBytes = 0;
+  /** The phase of the backlog. It is a burst in the turn in which it has become large. */
+  #phase: 'small' | 'burst' | 'lasting' = 'small';
 
-  constructor(runtime: Runtime) {
+  constructor(clock: Clock, runtime: Runtime) {
+    this.#clock = clock;
     this.#runtime = runtime;
   }
 
@@ -86,26 +92,37 @@ class TotalBacklog {
   }
 
   isFull(): boolean {
-    if (this.bytes < UNMEASURED_BYTES || this.#addedBytes < STEP_BYTES) return false;
+    if (this.bytes < UNMEASURED_BYTES) return this.#noteSmall();
     this.#limits ??= this.#runtime.memoryLimits();
     const wholeBytes = Math.min(this.#limits.heapBytes, this.#limits.containerBytes);
+    if (this.bytes < UNMEASURED_SHARE * wholeBytes) return this.#noteSmall();
+    if (this.#phase === 'small') {
+      this.#phase = 'burst';
+      this.#clock.defer(() => (this.#phase = 'lasting'));
+    }
     const stepBytes = Math.max(STEP_BYTES, STEP_SHARE * wholeBytes);
-    if (this.bytes < UNMEASURED_SHARE * wholeBytes || this.#addedBytes < stepBytes) return false;
+    if (this.#addedBytes < stepBytes) return false;
     if (this.#lacksRoom(this.#limits)) return true;
     this.#addedBytes = 0;
     if (this.bytes >= this.#peakBytes) this.#peakBytes = this.bytes + stepBytes;
     return false;
   }
 
+  #noteSmall(): false {
+    this.#phase = 'small';
+    return false;
+  }
+
   #lacksRoom({ heapBytes, containerBytes }: MemoryLimits): boolean {
     const used = this.#runtime.memoryUsage?.();
-    const lacks = (limitBytes: number, usedBytes: number, share: number, part = 1): boolean =>
-      limitBytes - (Number.isFinite(usedBytes) ? usedBytes : this.bytes) < part * Math.min(2 * this.bytes, share * limitBytes);
+    const lacks = (limitBytes: number, usedBytes: number, share: number, factor = 1): boolean =>
+      limitBytes - (Number.isFinite(usedBytes) ? usedBytes : this.bytes) < factor * Math.min(2 * this.bytes, share * limitBytes);
     const { heapBytes: heapUsed = Infinity, residentBytes = Infinity, youngBytes = 0 } = used ?? {};
+    const [heapShare, part] = this.#phase === 'burst' ? [FREE_IN_BURST_SHARE, FREE_OF_GARBAGE] : [FREE_HEAP_SHARE, 1];
     // A measurement includes garbage. A backlog that has fitted before is judged without the young
     // generation, which is mostly that, and without the resident memory, which hardly ever shrinks.
-    if (this.bytes < this.#peakBytes) return lacks(heapBytes, heapUsed - youngBytes, FREE_HEAP_SHARE, FREE_OF_GARBAGE);
+    if (this.bytes < this.#peakBytes) return lacks(heapBytes, heapUsed - youngBytes, heapShare, part);
     const garbageBytes = Math.max(0, youngBytes - this.bytes);
-    return lacks(heapBytes, heapUsed - garbageBytes, FREE_HEAP_SHARE) || lacks(containerBytes, residentBytes, FREE_CONTAINER_SHARE);
+    return lacks(heapBytes, heapUsed - garbageBytes, heapShare) || lacks(containerBytes, residentBytes, FREE_CONTAINER_SHARE);
   }
 }

@@ -331,3 +331,17 @@ describe('itemsMax', () => {
     }),
   );
 });
+
+it(
+  'a taker of a watched DelayQueue gets the item that another call has failed to read',
+  virtually(async (client) => {
+    await fill(WATCHED_MIN, 9_999_999_999_999);
+    const queue = new DelayQueue(client, '/q');
+    await queue.put('due', { delayMs: 0 });
+    vi.spyOn(client, 'getData').mockImplementationOnce(() => pause(place.clock, 100).then(() => Promise.reject(new Error('aborted'))));
+    const failing = expect(queue.tryTake()).rejects.toThrow('aborted');
+    await pause(place.clock, 10);
+    expect(String(await queue.take({ timeoutMs: 1_000 }))).toBe('due');
+    await failing;
+  }),
+);

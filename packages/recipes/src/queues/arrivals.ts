@@ -96,7 +96,7 @@ export class Arrivals {
   async stop(): Promise<void> {
     const watch = this.#watch;
     this.#watch = undefined;
-    this.#wake();
+    this.wake();
     await watch?.remove();
   }
 
@@ -118,7 +118,7 @@ export class Arrivals {
       if (this.#early === undefined) this.#add(item);
       else this.#early.push(item);
     }
-    this.#wake();
+    this.wake();
   }
 
   #add(item: Item): void {
@@ -127,7 +127,8 @@ export class Arrivals {
     this.#keeper.insert(item);
   }
 
-  #wake(): void {
+  /** Lets the takers that wait look again. */
+  wake(): void {
     for (const resolve of this.#waiting) resolve();
   }
 }

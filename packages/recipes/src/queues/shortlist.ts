@@ -156,6 +156,7 @@ export class Shortlist {
     } catch (error) {
       // The item may still be there.
       this.#insert(item);
+      this.arrivals?.wake();
       throw error;
     } finally {
       this.#tried.delete(item.name);

@@ -362,6 +362,7 @@ describe('a recovery', () => {
     [peer(2), 'needs no recovery'],
     [peer(2, RESTORED), 'belongs to another ensemble'],
     [peer(2, RESTORED, { server: LOOKING }), 'belongs to another ensemble'],
+    [peer(2, { store: 'INHERITED' }, { server: undefined }), 'is recovering the ensemble already'],
     [peer(2, {}, { server: { ...LOOKING, lastZxid: zxid(1, 6) } }), 'redirect'],
     [peer(2, { admission: undefined, terms: [term(2, zxid(1, 6))] }, { server: undefined }), 'redirect'],
   ])('gives way to a survivor that replies late: %#', (other, words) => {
@@ -371,11 +372,20 @@ describe('a recovery', () => {
     expect(JSON.stringify(answers)).toContain(words);
   });
 
-  test('is advised only while no other ensemble of the service replies', () => {
+  test('is advised with a choice if another ensemble of the service replies, and after a start of the missing', () => {
     const one = survivor().pass(2_000);
-    expect(one.reason).toContain('run quorate recover');
-    expect(one.tell(peer(2, RESTORED)).pass(2_000).reason).toMatch(/no quorum.*move this directory away, keep it/);
-    expect(one.reason).not.toContain('quorate recover');
+    expect(one.reason).toMatch(/Start the missing instances.*may lose writes$/);
+    expect(one.tell(peer(2, RESTORED)).pass(2_000).reason).toMatch(/Start the missing instances.*which serves.*First choose one/);
+    const stale = survivor().tell(peer(2, RESTORED, { server: LOOKING }));
+    expect(stale.pass(2_000).reason).toMatch(/Start the missing instances.*has no leader either.*First choose one/);
+  });
+
+  test('is refused if another one has given up the ensemble meanwhile', () => {
+    const one = survivor();
+    const answers = recover(one);
+    one.pass(4_000).tell(peer(2, { ensemble: RESTORED.ensemble, abandoned: [ENSEMBLE] }, { server: { ...LOOKING, lastZxid: 0 } }));
+    expect(one.pass(2_000).work).not.toContain('detachStore');
+    expect(answers).toEqual([{ refusal: expect.stringContaining('has just left its ensemble') }]);
   });
 
   test.each([

@@ -44,18 +44,21 @@ function describeElection({ sid: own, status, noLeaderReasons }: Server, config:
   if (troubles.length < config.voters.length / 2) return ['no leader is elected yet', ...troubles].join('; ');
   const { rival } = directory;
   const advice =
-    rival === undefined
-      ? 'Start the missing instances with their directories. If those are lost for good, run quorate recover, which may lose writes'
-      : chooseEnsemble(rival);
-  return `no quorum of the ${config.voters.length} voters: ${troubles.join('; ')}. ${advice}`;
+    'Start the missing instances with their directories. If those are lost for good, run quorate recover, which may lose writes';
+  const choice = rival === undefined ? '' : `. But ${chooseEnsemble(rival)}`;
+  return `no quorum of the ${config.voters.length} voters: ${troubles.join('; ')}. ${advice}${choice}`;
 }
 
-/** Explains why a survivor must not recover: the service would have two ensembles that serve. */
-export function chooseEnsemble({ address }: Greeting): string {
+/**
+ * Explains why a survivor must not recover: the service would have two ensembles. Only the operator
+ * knows which of them is the right one.
+ */
+export function chooseEnsemble({ address, process }: Greeting): string {
+  const does = process.server?.epoch === undefined ? 'has no leader either' : 'serves';
   return (
-    `${address} belongs to another ensemble of this service, as after a restore or a start on empty volumes. ` +
-    'This instance may have writes that it lacks. To join it without them, move this directory away, keep it, and start with an empty one. ' +
-    'To go on with the data of this instance instead, first stop the instances of that ensemble, and move their data away'
+    `${address} belongs to another ensemble of this service, which ${does}. That follows a restore or a start on empty volumes, ` +
+    'and each may have writes that the other lacks. First choose one. Stop all instances of the other, move their directories away, ' +
+    'and keep them. Give them empty ones, and wait some seconds'
   );
 }
 

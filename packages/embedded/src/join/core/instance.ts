@@ -200,11 +200,15 @@ export class Instance {
     const membership = this.#membership;
     const dueMs = this.#host.clock.now() + Math.max(CALL_TIMEOUT_MS, 2 * syncLimit * tickTimeMs);
     const isDue = (): boolean => this.#host.clock.now() >= dueMs && !membership.isBusy;
+    const { id } = membership.greeting();
     this.directory.refresh();
     this.#wake();
     this.#waits.until(isDue, () => {
       if (!this.#isStaying) return done({ refusal: `${listen} is stopping` });
-      const plan = planRecovery(membership.greeting(), this.directory.sameEnsemble, this.config, this.directory.rival);
+      const self = membership.greeting();
+      if (self.id !== id)
+        return done({ refusal: `${listen} has just left its ensemble, as after another recovery: see whether it serves` });
+      const plan = planRecovery(self, this.directory.sameEnsemble, this.config, this.directory.rival);
       if (plan.type !== 'inherit') return done(plan.type === 'refuse' ? { refusal: plan.reason } : { redirect: plan.address });
       const lostVoters = plan.lostVoters.map((sid) => nameOf(sid, this.config, this.directory));
       const heir = { address: listen, lastZxid: formatZxid(plan.lastZxid as Zxid), lostVoters };

@@ -28,6 +28,8 @@ export function planRecovery(self: Greeting, others: readonly Greeting[], config
   if (serving !== undefined) return { type: 'refuse', reason: `the ensemble needs no recovery, because ${serving.address} serves` };
 
   const source = others.reduce((best, other) => (lastZxidOf(other) > lastZxidOf(best) ? other : best), self);
+  const heir = others.find(({ store }) => store === 'INHERITED');
+  if (heir !== undefined) return { type: 'refuse', reason: `${heir.address} is recovering the ensemble already: wait until it serves` };
   if (rival !== undefined && self.isFounded === true) return { type: 'refuse', reason: chooseEnsemble(rival) };
   if (source !== self) return { type: 'redirect', address: source.address };
   if (lastZxidOf(self) === 0 && self.store !== 'OUTDATED')

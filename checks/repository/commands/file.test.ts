@@ -137,6 +137,8 @@ describe('a stopped directory', () => {
       ['.', ...readdirSync(folder, { recursive: true, encoding: 'utf8' })].map((name) => join(folder, name));
     const [named, restored] = ['named', 'restored'].map((name) => join(root, name));
     for (const path of [named, restored]) mkdirSync(path);
+    // A voter that has waited for its ensemble leaves an unused store.
+    await withStore(restored, recovered);
     for (const path of [...owners(directory), ...owners(root)]) chownSync(path, uid, statSync(path).gid);
     chmodSync(join(directory, '..'), 0o755);
     const backup = join(newRoot(), 'backup');

@@ -29,8 +29,8 @@ export async function format(args: readonly string[], io: Io): Promise<ExitCode>
   checkDataDirectory(data);
   // The owner of the directory may be unable to read the backup.
   const backup = restore === undefined ? undefined : readBackup(restore);
-  // A store that exists is only looked at, and its files may be root's.
-  using _owner = hasStore(data) ? undefined : asOwnerOf(data);
+  // A repeated command creates no file, and the files may be root's.
+  using _owner = backup === undefined && hasStore(data) ? undefined : asOwnerOf(data);
   if (backup === undefined && !(await ensureFormatted(data, name))) {
     io.stdout.write(`${data} is a store of the ensemble ${name} already, and stays as it is\n`);
     return ExitCode.OK;

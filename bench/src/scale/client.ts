@@ -60,7 +60,9 @@ async function subtrees({ client, connect, size, measure }: Setup): Promise<void
   await repeat(size, (i) => client.create(paths[i] as string, 'data', { mode: CreateMode.EPHEMERAL }));
   await often('client.getChildren', () => client.getChildren('/t'));
   await often('client.childrenPages', async () => {
-    for await (const _ of client.childrenPages('/t'));
+    let names = 0;
+    for await (const page of client.childrenPages('/t')) names += page.length;
+    return names;
   });
   await often('client.getEphemerals', () => client.getEphemerals());
   await often('client.getAllChildrenNumber', () => client.getAllChildrenNumber('/t'));

@@ -1,4 +1,4 @@
-/** Workloads for each recipe. The callers of a row share one client, unless its name says otherwise. */
+/** Workloads for each recipe. A row has one client, unless its name says otherwise. */
 import { once } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {

@@ -1,4 +1,4 @@
-/** What the workloads of `npm run bench scale` are made of. */
+/** The parts of the workloads of `npm run bench scale`. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -43,10 +43,10 @@ export function atOnce<Result>(count: number, operation: (index: number) => Prom
   return Promise.all(Array.from({ length: count }, (_, index) => operation(index)));
 }
 
-/** Takes `count` items from `items`, and ends its loop. */
-export async function take(count: number, items: AsyncIterable<unknown>): Promise<void> {
+/** Takes `count` items from `items`, ends its loop, and returns the last one. */
+export async function take<Item>(count: number, items: AsyncIterable<Item>): Promise<Item> {
   let taken = 0;
-  for await (const _ of items) if (++taken === count) return;
+  for await (const item of items) if (++taken === count) return item;
   throw new Error(`the loop has ended after ${taken} of ${count} items`);
 }
 

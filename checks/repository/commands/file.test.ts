@@ -135,7 +135,7 @@ describe('a stopped directory', () => {
     const uid = process.getuid?.() || 4321;
     const owners = (folder: string) =>
       ['.', ...readdirSync(folder, { recursive: true, encoding: 'utf8' })].map((name) => join(folder, name));
-    const [named, restored] = ['named', 'restored'].map((name) => join(root, name));
+    const [named, restored] = [join(root, 'named'), join(root, 'restored')];
     for (const path of [named, restored]) mkdirSync(path);
     // A voter that has waited for its ensemble leaves an unused store.
     await withStore(restored, recovered);

@@ -16,7 +16,7 @@ function setUp() {
     },
     getChildren: (path) =>
       new Promise((resolve, reject) => {
-        const found = { children: synced[path] };
+        const found = { children: synced[path] } as never;
         listings.push({ path, answer: (error) => (error === undefined ? resolve(found) : reject(error)) });
       }),
   });
@@ -42,10 +42,10 @@ test.each([undefined, new Error('lost')])('gives those that come late one later 
   const second = search.find('/a', markOf(1));
   await nextTurn();
   const third = search.find('/a', markOf(2));
-  listings[0].answer(error);
+  listings[0]?.answer(error);
   expect(await first).toBe(error);
   await nextTurn();
   expect(listings).toHaveLength(2);
-  listings[1].answer();
+  listings[1]?.answer();
   expect([await second, await third]).toEqual(children['/a']);
 });

@@ -15,7 +15,7 @@ afterEach(() => vi.restoreAllMocks());
 async function sortedDuring(work: () => Promise<unknown>) {
   const sort = vi.spyOn(Array.prototype, 'sort');
   await place.settled(work());
-  const arrays = [...sort.mock.contexts];
+  const arrays = [...sort.mock.contexts] as unknown[][];
   sort.mockRestore();
   return arrays.reduce((sum, { length }) => sum + length, 0);
 }
@@ -46,7 +46,7 @@ it('changes a view of 300 members without a look at the others', async () => {
   const view = await place.settled(group.view());
   const changes = view.changes[Symbol.asyncIterator]();
   const sorted = await sortedDuring(async () => {
-    for (let i = 0; i < 10; i++) await Promise.all([changes.next(), member.update(`${i}`)]);
+    for (let i = 0; i < 10; i++) await Promise.all([changes.next(), member?.update(`${i}`)]);
     for (let i = 0; i < 10; i++) await Promise.all([changes.next(), group.join(`late-${i}`)]);
   });
   expect(sorted).toBeLessThan(300);
@@ -79,13 +79,15 @@ it('reports an invalid instance once, and not at each change of another', async 
   expect(onInvalid).toHaveBeenCalledTimes(1);
 });
 
-const schemaOf = (validate) => ({ '~standard': { version: 1, vendor: 'test', validate } });
+const schemaOf = (validate: (value: unknown) => Promise<{ value: unknown }>) => ({
+  '~standard': { version: 1 as const, vendor: 'test', validate },
+});
 const caughtUp = () => place.settled(place.client.sync().then(() => place.client.sync()));
 
 it('tries an instance again whose schema has failed', async () => {
   const discovery = new Discovery(place.client, '/services');
   await place.settled(discovery.register('mail', { id: 'a', data: 1 }));
-  const validate = vi.fn(async (value) => ({ value })).mockRejectedValueOnce(new Error('the lookup has failed'));
+  const validate = vi.fn(async (value: unknown) => ({ value })).mockRejectedValueOnce(new Error('the lookup has failed'));
   const view = await place.settled(discovery.view('mail', { schema: schemaOf(validate) }));
   expect(view.instances).toEqual([]);
   await place.settled(discovery.register('mail', { id: 'b', data: 1 }));
@@ -97,9 +99,9 @@ it('shows no empty service while a slow schema checks the instance that has repl
   const discovery = new Discovery(place.client, '/services');
   const old = await place.settled(discovery.register('mail', { id: 'a', data: 'quick' }));
   const checks = { first: deferred(), second: deferred() };
-  const schema = schemaOf(async (value) => ({ value: (await checks[value]?.promise) ?? value }));
+  const schema = schemaOf(async (value) => ({ value: (await Reflect.get(checks, value as string)?.promise) ?? value }));
   const view = await place.settled(discovery.view('mail', { schema }));
-  const steps = [
+  const steps: (() => Promise<unknown>)[] = [
     () => old.update('"first"'),
     () => old.update('"quick"'),
     () => discovery.register('mail', { id: 'b', data: 'second' }),
@@ -146,7 +148,7 @@ it('lists values by ascending id after any changes', () => {
     fc.property(fc.array(step, { size: 'medium' }), (steps) => {
       const [values, model] = [new ById(), new Map()];
       for (const change of [...steps, 'list']) {
-        if (change === 'list') expect(values.list()).toEqual([...model.keys()].sort().flatMap((id) => model.get(id) ?? []));
+        if (typeof change === 'string') expect(values.list()).toEqual([...model.keys()].sort().flatMap((id) => model.get(id) ?? []));
         else for (const target of [values, model]) target.set(...change);
       }
     }),

@@ -1,4 +1,4 @@
-/** What the workloads of the coordinator share. */
+/** The setup of the workloads of the coordinator. */
 import { type Coordinator, openCoordinator } from '@quorate/service';
 import { inFolder, type Setup, type Workload } from '../workload.js';
 

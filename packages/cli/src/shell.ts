@@ -170,7 +170,7 @@ class Shell {
     for (const stop of stops) stop();
     end();
     if (this.#io.stop.aborted && !isTerminal(stdin)) {
-      this.#printLine(this.#io.stderr, 'a signal has stopped the script, so its later lines were not run');
+      this.#printLine(this.#io.stderr, 'a signal has stopped the script, so any later lines were not run');
       return ExitCode.FAILED;
     }
     // A user at a terminal has already seen the failures.

@@ -258,7 +258,7 @@ export abstract class SessionHolder {
   async connected(options?: CallOptions): Promise<void> {
     const signal = signalOf(options, takes('connected'));
     const backlog = this.state === 'CONNECTING' ? this.callers : undefined;
-    if (backlog?.isFull() === true) throw new ZooKeeperError('THROTTLED_OP', `connected: THROTTLED_OP, ${FULL_BACKLOG}`);
+    if (backlog?.isFull() === true) return backlog.refuse(new ZooKeeperError('THROTTLED_OP', `connected: THROTTLED_OP, ${FULL_BACKLOG}`));
     await waitFor<void>(signal, (resolve, reject) => {
       const settle = (state: ClientState): void => {
         if (isConnected(state)) resolve();

@@ -6,7 +6,7 @@ export * from './index.js';
 export { asError, isError } from './is-error.js';
 export { checkLogger } from './logger.js';
 export { bindContext, inOwnContext, inRootContext } from './platform/async-context.js';
-export { Backlog, FULL_BACKLOG } from './platform/backlog.js';
+export { Backlog, callPromise, FULL_BACKLOG, rejectCaller } from './platform/backlog.js';
 export { bufferPools } from './platform/buffer-pools.js';
 export { diagnosticsChannel, tracingChannel } from './platform/diagnostics.js';
 export { type PlatformFile, type PlatformFiles, platformFiles } from './platform/files.js';

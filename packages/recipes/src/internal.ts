@@ -43,7 +43,7 @@ export {
 } from './formats/queue-summary.js';
 export * from './index.js';
 export { untilLeaseIsGood } from './locks/hold.js';
-export { admitted, checkBacklog } from './parts/admission.js';
+export { admitted, checkBacklog, fullError } from './parts/admission.js';
 export { onOneConnection } from './parts/one-connection.js';
 export { type Inquiry, withInquiry } from './parts/timeout-inquiry.js';
 export { warnOfUnreadResponse } from './parts/unread-response.js';

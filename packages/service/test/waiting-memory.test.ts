@@ -104,6 +104,14 @@ function flood(world: World, call: Call, signals: readonly AbortSignal[]): Refus
   return errors;
 }
 
+/** Returns true if the event loop turns while a refused call is repeated without a pause. */
+async function turnsWhileRepeated(call: () => Promise<unknown>): Promise<boolean> {
+  let hasTurned = false;
+  setImmediate(() => (hasTurned = true));
+  for (let tries = 0; tries < 5_000 && !hasTurned; tries++) await call().catch(nothing);
+  return hasTurned;
+}
+
 function signalsOf(length: number): AbortSignal[] {
   return Array.from({ length }, () => new AbortController().signal);
 }
@@ -135,6 +143,8 @@ test('each kind of call counts with about its real size, and is refused only if 
   const filler = new Backlog(realClock);
   filler.add(HEAP_BYTES);
   const refusals = KINDS.map(([, , call]) => flood(world, call, signalsOf(1)));
+  for (const [name, , call] of KINDS)
+    expect.soft(await turnsWhileRepeated(() => call(world, new AbortController().signal)), `${name}, tried again at once`).toBe(true);
   filler.add(-HEAP_BYTES);
   const codes = () =>
     KINDS.map(([name], index) => [name, refusals[index]?.find(({ message }) => message.includes('memory of this process'))?.code]);

@@ -1,5 +1,5 @@
 /** A call whose outcome is a promise. */
-import { bindContext, FULL_BACKLOG } from '@quorate/ports/internal';
+import { type Backlog, bindContext, FULL_BACKLOG, rejectCaller } from '@quorate/ports/internal';
 import {
   ErrorCode,
   type ErrorName,
@@ -100,8 +100,10 @@ export class PromiseCall<T> extends Call {
   }
 
   /** Rejects a call for which the process has no memory. */
-  refuse(): void {
-    this.reject(this.error('THROTTLED_OP', FULL_BACKLOG));
+  refuse(backlog: Backlog): void {
+    this.settled = true;
+    this.#ignoreSignal?.();
+    rejectCaller(backlog.refusal(this.error('THROTTLED_OP', FULL_BACKLOG)), this.#reject);
   }
 
   /** Called if the caller has given up the call and it will not be sent. */

@@ -73,7 +73,8 @@ export class ClientMachine {
   /** Undefined unless the client audits its ephemerals. */
   readonly #audit: EphemeralAudit | undefined;
   readonly #auths: AuthList;
-  readonly #backlog: Backlog;
+  /** The memory of the calls that wait. */
+  readonly backlog: Backlog;
 
   #isStarted = false;
   #finalState: FinalState | undefined;
@@ -98,10 +99,10 @@ export class ClientMachine {
     const sendIfReady = (call: Call): void => this.#sendIfReady(call);
     const advanceMove = (): void => this.#advanceMove();
     this.#clock = options.clock;
-    this.#backlog = new Backlog(options.clock);
-    this.#auths = new AuthList(this.#backlog);
-    this.#waiting = new CallQueue(this.#backlog);
-    this.#sent = new CallQueue(this.#backlog);
+    this.backlog = new Backlog(options.clock);
+    this.#auths = new AuthList(this.backlog);
+    this.#waiting = new CallQueue(this.backlog);
+    this.#sent = new CallQueue(this.backlog);
     this.#heartbeatClock = options.connector.heartbeatClock ?? options.clock;
     this.#closingTimeoutMs = options.connector.closingTimeoutMs;
     this.#session = new ClientSession(options.sessionTimeoutMs, options.session);
@@ -244,7 +245,7 @@ export class ClientMachine {
 
   /** Returns true if the process has no memory for a further call that would wait. */
   isBacklogFull(): boolean {
-    return this.#backlog.isFull() && !this.#isEnding;
+    return this.backlog.isFull() && !this.#isEnding;
   }
 
   #hasRoomFor({ bytes }: Call): boolean {
@@ -395,7 +396,7 @@ export class ClientMachine {
 
   #takeSent(): CallQueue {
     const sent = this.#sent;
-    this.#sent = new CallQueue(this.#backlog);
+    this.#sent = new CallQueue(this.backlog);
     if (sent.length > FAILURES_PER_TURN) this.#failing = sent;
     return sent;
   }

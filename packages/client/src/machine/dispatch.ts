@@ -59,7 +59,7 @@ export class Dispatch {
     this.check(call.request, options);
     call.terms = this.#termsOf(options);
     this.#abortOn(call, options?.signal);
-    return this.#traced(call, () => (this.#lacksMemoryFor(call) ? call.refuse() : this.machine.submit(call)));
+    return this.#traced(call, () => (this.#lacksMemoryFor(call) ? call.refuse(this.machine.backlog) : this.machine.submit(call)));
   }
 
   #lacksMemoryFor({ terms }: Pick<PromiseCall<unknown>, 'terms'>): boolean {
@@ -73,7 +73,9 @@ export class Dispatch {
     this.check(request, options);
     const call = new PromiseCall(request, undefined, nothing);
     this.#abortOn(call, options?.signal);
-    return this.#traced(call, () => (this.#lacksMemoryFor(call) ? call.refuse() : this.machine.addAuth(call as Call as AuthCall)));
+    return this.#traced(call, () =>
+      this.#lacksMemoryFor(call) ? call.refuse(this.machine.backlog) : this.machine.addAuth(call as Call as AuthCall),
+    );
   }
 
   /**

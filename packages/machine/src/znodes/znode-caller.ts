@@ -1,5 +1,7 @@
 /** The promises around the core of a caller. It opens and closes the replica for each role. */
+
 import { type Client, untilAborted } from '@quorate/client/internal';
+import { callPromise } from '@quorate/ports/internal';
 import { abortable, checkOptionNames, NO_OPTIONS, SUBMIT_OPTIONS, timeoutOf } from '../call-options.js';
 import { ASK_OWN_REPLICA, CallerCore, type CallerPort } from '../core/callers/caller-core.js';
 import type { Query } from '../core/callers/questions.js';
@@ -234,7 +236,7 @@ export class ZnodeCaller<State, C> {
   }
 
   #call(options: WaitOptions, begin: (call: PendingCall) => void): Promise<unknown> {
-    return new Promise((resolve, reject) => {
+    return callPromise((resolve, reject) => {
       this.#stopping.signal.throwIfAborted();
       const deadlineMs = this.#parts.client.clock.now() + timeoutOf(options, this.#limits.timeoutMs);
       begin({ resolve, reject, deadlineMs, isSettled: false });

@@ -35,12 +35,42 @@ export const FULL_BACKLOG =
 /** All owners in a thread share its heap. */
 const totals = new WeakMap<Runtime, TotalBacklog>();
 
+/** The errors of calls that were refused, and the deferred task that delivers each. */
+const refusals = new WeakMap<object, Promise<void>>();
+
+/**
+ * Rejects a call. A refusal for lack of memory waits for a deferred task. Otherwise a caller
+ * who tries again would hold the event loop, and no call that waits could ever end.
+ */
+export function rejectCaller(error: unknown, reject: (error: unknown) => void): void {
+  const delivery = refusals.get(error as object);
+  if (delivery === undefined) reject(error);
+  else void delivery.then(() => reject(error));
+}
+
+/** Does what `new Promise` does, but passes what `begin` throws to `rejectCaller`. */
+export function callPromise<T>(
+  begin: (resolve: (value: T | PromiseLike<T>) => void, reject: (error: unknown) => void) => void,
+): Promise<T> {
+  return new Promise((resolve, reject) => {
+    try {
+      begin(resolve, reject);
+    } catch (error) {
+      rejectCaller(error, reject);
+    }
+  });
+}
+
 /** The waiting calls of one owner, such as a client. A clock without a runtime sets no limit. */
 export class Backlog {
   readonly #total: TotalBacklog | undefined;
+  readonly #clock: Clock;
   #bytes = 0;
+  /** The deferred task for the latest refusals, until it has run. */
+  #delivery: Promise<void> | undefined;
 
   constructor(clock: Clock) {
+    this.#clock = clock;
     const runtime = runtimeOf(clock);
     if (runtime !== undefined && !totals.has(runtime)) totals.set(runtime, new TotalBacklog(clock, runtime));
     this.#total = runtime && totals.get(runtime);
@@ -65,6 +95,19 @@ export class Backlog {
   /** Returns true if a further call must be refused. */
   isFull(): boolean {
     return this.#bytes >= OWN_BACKLOG_BYTES && this.#total?.isFull() === true;
+  }
+
+  /** Marks an error as a refusal for `rejectCaller`, and returns it. */
+  refusal(error: Error): Error {
+    // One task serves all refusals. A task for each would pile up in a flood.
+    this.#delivery ??= new Promise<void>((resolve) => this.#clock.defer(resolve)).then(() => (this.#delivery = undefined));
+    refusals.set(error, this.#delivery);
+    return error;
+  }
+
+  /** Returns the promise of a call that is refused. */
+  refuse(error: Error): Promise<never> {
+    return new Promise((_, reject) => rejectCaller(this.refusal(error), reject));
   }
 }
 

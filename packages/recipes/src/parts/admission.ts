@@ -6,16 +6,20 @@ import { RecipeError } from './recipe-error.js';
 /** The heap of a caller of a recipe, besides its data and its calls of the client. */
 const CALLER_BYTES = 3_500;
 
+/** Returns the error of a caller for whom there is no memory. */
+export function fullError(): RecipeError {
+  const error = new RecipeError('FULL', FULL_BACKLOG);
+  // Until its stack is read, an error keeps the data of the refused call alive.
+  return Object.assign(error, { stack: error.stack });
+}
+
 /**
- * Checks that there is memory for one more caller.
+ * Checks that there is memory for one more caller. Call it within `callPromise`.
  *
  * @throws RecipeError FULL
  */
 export function checkBacklog(backlog: Backlog): void {
-  if (!backlog.isFull()) return;
-  const error = new RecipeError('FULL', FULL_BACKLOG);
-  // Until its stack is read, an error keeps the data of the refused call alive.
-  throw Object.assign(error, { stack: error.stack });
+  if (backlog.isFull()) throw backlog.refusal(fullError());
 }
 
 /**
@@ -24,7 +28,7 @@ export function checkBacklog(backlog: Backlog): void {
  * @throws RecipeError FULL
  */
 export async function admitted<T>(backlog: Backlog, bytes: number, call: () => Promise<T>): Promise<T> {
-  checkBacklog(backlog);
+  if (backlog.isFull()) return backlog.refuse(fullError());
   backlog.add(bytes);
   try {
     return await call();

@@ -7,7 +7,7 @@ import type { Limits } from '../machine-options.js';
 export function checkCalls({ callsMax }: Limits, waiting: number, backlog: Backlog): void {
   if (waiting >= callsMax) throw new MachineError('BUSY', `${callsMax} calls wait, which is callsMax: await some before the next`);
   // The owner of a machine without a limit keeps one of its own.
-  if (callsMax !== Infinity && backlog.isFull()) throw new MachineError('BUSY', FULL_BACKLOG);
+  if (callsMax !== Infinity && backlog.isFull()) throw backlog.refusal(new MachineError('BUSY', FULL_BACKLOG));
 }
 
 /** @throws MachineError BUSY */

@@ -2,7 +2,7 @@
 import { type StandardSchema, unlessAborted, validate, withSignals } from '@quorate/client/internal';
 import { allowManyListeners, Backlog } from '@quorate/ports/internal';
 import { formatSessionId } from '@quorate/protocol/internal';
-import { checkBacklog, jsonOf, outputOf, RecipeError } from '@quorate/recipes/internal';
+import { fullError, jsonOf, outputOf, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { BYTES_OF, checkHeapBudget } from '../memory/heap-budget.js';
 import { quoted } from '../names.js';
@@ -43,6 +43,7 @@ export class Results {
   async wait(add: (waiter: string) => Promise<AddedTask>, signal: AbortSignal | undefined): Promise<Answer> {
     this.#closing.signal.throwIfAborted();
     this.#checkMemory();
+    if (this.#backlog.isFull()) return this.#backlog.refuse(fullError());
     const waiter = `${formatSessionId(this.#context.sessions.client.sessionId)}-${++this.#calls}`;
     const adding = add(waiter);
     this.#waiters.add(waiter);
@@ -77,7 +78,6 @@ export class Results {
     // Each queue may always have a few calls, so that a flood at one does not starve the others.
     if (this.#backlog.bytes >= BYTES_OF.replica)
       checkHeapBudget(memory, memory.use.runBytes + memory.use.sendingBytes, 'calls of run that wait');
-    checkBacklog(this.#backlog);
   }
 
   #count(bytes: number): void {

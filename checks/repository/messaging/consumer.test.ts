@@ -229,6 +229,7 @@ describe('consumers of a topic', () => {
     // The new group appears between listing the groups and reading their progress.
     const slow = {
       clock,
+      asOwn: (call: () => unknown) => call(),
       getChildren: (path: string) => overseer.getChildren(path),
       multiRead: async (reads: readonly ReadOperation[]) => {
         await openGroup(overseer, TOPIC, settings, 'shipping');

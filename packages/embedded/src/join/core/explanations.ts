@@ -58,7 +58,7 @@ export function chooseEnsemble({ address, process }: Greeting): string {
   return (
     `${address} belongs to another ensemble of this service, which ${does}. That follows a restore or a start on empty volumes, ` +
     'and each may have writes that the other lacks. First choose one. Stop all instances of the other, move their directories away, ' +
-    'and keep them. Give them empty ones, and members that lead to the chosen ensemble. Then wait some seconds'
+    'and keep them. Give those instances empty directories, let their option members lead to the chosen ensemble, and wait some seconds'
   );
 }
 

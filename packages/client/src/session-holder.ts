@@ -28,6 +28,9 @@ import { PersistentWatches } from './persistent-watches/persistent-watches.js';
 import { onAbort, throwIfAborted, waitFor } from './waiting/aborts.js';
 import { EventStream } from './watches/event-stream.js';
 
+/** The share by which the caller of a recipe grows when its first answers come. */
+const CALLER_GROWTH = 1 / 2;
+
 /** The things from which another client with the same servers and the same rights is made. */
 export interface Blueprint {
   readonly connector: Connector;
@@ -146,7 +149,7 @@ export abstract class SessionHolder {
 
   /** @internal The backlog in which callers count who wait without a request; none for our own. */
   get callers(): Backlog | undefined {
-    return this.dispatch.isOwn ? undefined : (this.#callers ??= new Backlog(this.clock));
+    return this.dispatch.isOwn ? undefined : (this.#callers ??= new Backlog(this.clock, CALLER_GROWTH));
   }
 
   /** @internal Treats all later calls as `asOwn` does, because no application gets this client. */

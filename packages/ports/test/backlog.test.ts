@@ -112,3 +112,14 @@ test('a clock without a runtime has no limit', () => {
   backlog.add(2 ** 40);
   expect(backlog.isFull()).toBe(false);
 });
+
+test.each([
+  { heap: 749, isFull: false },
+  { heap: 751, isFull: true },
+])('calls of 100 MiB that may grow by half, with $heap of 1,000 MiB in use: full is $isFull', ({ heap, isFull }) => {
+  const { used, clock } = processOf();
+  const backlog = new Backlog(clock, 1 / 2);
+  for (const mib of [300, -200]) backlog.add(mib * MIB);
+  used.heapBytes = heap * MIB;
+  expect(backlog.isFull()).toBe(isFull);
+});

@@ -196,3 +196,21 @@ test('the end of a client fails a long backlog in order, and lets the first call
   expect(ends.every(({ index }, at) => index === at)).toBe(true);
   expect(ends[0]?.bytes).toBeGreaterThan(0);
 });
+
+test('the callers of recipes are refused early enough to grow', async () => {
+  await using world = await open();
+  world.ensemble.crash(1);
+  await nextTurn();
+  // Without growth, a quarter of the heap would be enough.
+  usedBytes = 0.7 * HEAP_BYTES;
+  const refusals = flood(world, ({ client }) => new Lock(client, '/lock').run(nothing), signalsOf(4_000));
+  await vi.waitFor(() => expect(refusals[0]).toMatchObject({ code: 'FULL' }), { timeout: 10_000 });
+});
+
+test('a caller whom the budget of limiters refuses does not hold the event loop by trying again', async () => {
+  await using world = await open();
+  world.ensemble.crash(1);
+  const refusals = flood(world, ({ limiter }) => limiter.run(nothing), Array(20_000).fill(undefined));
+  await vi.waitFor(() => expect(refusals[0]?.message).toContain('calls of limiters'), { timeout: 10_000 });
+  expect(await turnsWhileRepeated(() => world.limiter.run(nothing))).toBe(true);
+});

@@ -65,12 +65,15 @@ export function callPromise<T>(
 export class Backlog {
   readonly #total: TotalBacklog | undefined;
   readonly #clock: Clock;
+  readonly #growth: number;
   #bytes = 0;
   /** The deferred task for the latest refusals, until it has run. */
   #delivery: Promise<void> | undefined;
 
-  constructor(clock: Clock) {
+  /** @param growth the share of its size by which a call may grow after it was measured. */
+  constructor(clock: Clock, growth = 0) {
     this.#clock = clock;
+    this.#growth = growth;
     const runtime = runtimeOf(clock);
     if (runtime !== undefined && !totals.has(runtime)) totals.set(runtime, new TotalBacklog(clock, runtime));
     this.#total = runtime && totals.get(runtime);
@@ -89,7 +92,7 @@ export class Backlog {
   /** @param bytes negative for calls that have ended. */
   add(bytes: number): void {
     this.#bytes += bytes;
-    this.#total?.add(bytes);
+    this.#total?.add(bytes, this.#growth * bytes);
   }
 
   /** Returns true if a further call must be refused. */
@@ -119,6 +122,8 @@ class TotalBacklog {
   #limits: MemoryLimits | undefined;
   /** The size of the calls that were added since a measurement has last found room. */
   #addedBytes = 0;
+  /** The memory that the calls may still take. It counts as used. */
+  #growthBytes = 0;
   /** The largest backlog for which a measurement has found room, with the step after it. */
   #peakBytes = 0;
   /** The phase of the backlog. It is a burst in the turn in which it has become large. */
@@ -129,8 +134,9 @@ class TotalBacklog {
     this.#runtime = runtime;
   }
 
-  add(bytes: number): void {
+  add(bytes: number, growthBytes: number): void {
     this.bytes += bytes;
+    this.#growthBytes += growthBytes;
     if (bytes > 0) this.#addedBytes += bytes;
   }
 
@@ -159,7 +165,8 @@ class TotalBacklog {
   #lacksRoom({ heapBytes, containerBytes }: MemoryLimits): boolean {
     const used = this.#runtime.memoryUsage?.();
     const lacks = (limitBytes: number, usedBytes: number, share: number, factor = 1): boolean =>
-      limitBytes - (Number.isFinite(usedBytes) ? usedBytes : this.bytes) < factor * Math.min(2 * this.bytes, share * limitBytes);
+      limitBytes - this.#growthBytes - (Number.isFinite(usedBytes) ? usedBytes : this.bytes) <
+      factor * Math.min(2 * this.bytes, share * limitBytes);
     const { heapBytes: heapUsed = Infinity, residentBytes = Infinity, youngBytes = 0 } = used ?? {};
     const [heapShare, part] = this.#phase === 'burst' ? [FREE_IN_BURST_SHARE, FREE_OF_GARBAGE] : [FREE_HEAP_SHARE, 1];
     // A measurement includes garbage. A backlog that has fitted before is judged without the young

@@ -1,5 +1,7 @@
 /** Bounds the things that an instance holds besides the states of its machines. */
+
 import { type MemoryBudget, mibOf } from '@quorate/machine/internal';
+import type { Backlog } from '@quorate/ports/internal';
 import { RecipeError } from '@quorate/recipes';
 import { MORE_MEMORY } from './room.js';
 
@@ -27,12 +29,14 @@ const OWN_SHARE = 1 / 8;
  * Checks that there is memory for more things of a kind.
  *
  * @param bytes the memory that they take so far.
+ * @param backlog delays the refusal of a call that nothing else paces.
  * @throws RecipeError FULL
  */
-export function checkHeapBudget({ bytesMax, use }: MemoryBudget, bytes: number, things: string): void {
+export function checkHeapBudget({ bytesMax, use }: MemoryBudget, bytes: number, things: string, backlog?: Backlog): void {
   if (bytes < Math.max(bytesMax - use.footprints.bytes, OWN_SHARE * bytesMax)) return;
   const fact = `the ${things} have filled the ${mibOf(bytes)} MiB of memory that this process has for them`;
   const error = new RecipeError('FULL', `${fact}: have fewer at a time, or ${MORE_MEMORY}`);
   // Until its stack is read, an error keeps the data of the refused call alive.
-  throw Object.assign(error, { stack: error.stack });
+  Object.assign(error, { stack: error.stack });
+  throw backlog?.refusal(error) ?? error;
 }

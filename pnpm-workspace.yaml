@@ -5,9 +5,13 @@ packages:
   - scripts
   - checks
 
-# The only packages whose install scripts may run; each only checks that its prebuilt binary came along.
-onlyBuiltDependencies:
-  - esbuild
+# Only the install script of esbuild may run. It checks that its prebuilt binary came along.
+allowBuilds:
+  dtrace-provider: false
+  esbuild: true
+  koffi: false
+  msgpackr-extract: false
+  pnpm: false
 
 # An installation from git installs the root's devDependencies, so those are only what building needs.
 # The other tools are listed in scripts/package.json, and this makes them reachable from everywhere.

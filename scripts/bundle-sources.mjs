@@ -20,7 +20,7 @@ const OPTIONS = {
   absWorkingDir: ROOT,
   format: 'esm',
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
 };
 

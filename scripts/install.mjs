@@ -9,9 +9,8 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const packageManager = `pnpm@${JSON.parse(readFileSync(`${root}scripts/package.json`, 'utf8')).dependencies.pnpm}`;
 const stampFile = `${root}node_modules/.quorate-installed`;
 
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-if (major < 20 || (major === 20 && minor < 19)) {
-  console.error(`Quorate needs Node 20.19 or newer; this is Node ${process.versions.node}.`);
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  console.error(`Quorate needs Node 26 or newer; this is Node ${process.versions.node}.`);
   process.exit(1);
 }
 

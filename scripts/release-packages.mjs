@@ -81,7 +81,7 @@ async function buildScoped(folder, home, base) {
 
   const exports = Object.fromEntries(own.map((entry) => [entry.subpath, filesOf(entry)]));
   const subpaths = own.filter(({ subpath }) => subpath !== '.');
-  const pinned = Object.entries(dependencies).map(([name, range]) => [name, range.replace('workspace:*', version)]);
+  const pinned = Object.entries(dependencies).map(([name, range]) => [name, range.startsWith('workspace:') ? version : range]);
   return {
     ...manifest,
     dependencies: isStandalone ? Object.fromEntries(pinned) : { quorate: version },

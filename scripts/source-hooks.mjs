@@ -24,7 +24,7 @@ let build;
 /** @type {import('esbuild').TransformOptions} */
 const OPTIONS = {
   loader: 'ts',
-  target: 'node20',
+  target: 'node26',
   sourcemap: 'inline',
   sourcesContent: false,
   tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
@@ -32,7 +32,7 @@ const OPTIONS = {
 
 /**
  * Resolves the packages of the workspace and relative imports to their TypeScript sources.
- * @type {import('node:module').ResolveHook}
+ * @type {import('node:module').ResolveHookSync}
  */
 export function resolve(specifier, context, next) {
   if (specifier.startsWith('build:'))
@@ -45,7 +45,7 @@ export function resolve(specifier, context, next) {
   return next(specifier.replace(/^quorate\//, '@quorate/'), { ...context, conditions: ['@quorate/source', ...context.conditions] });
 }
 
-/** @type {import('node:module').LoadHook} */
+/** @type {import('node:module').LoadHookSync} */
 export function load(url, context, next) {
   return TYPESCRIPT.test(url) ? { format: 'module', source: standInFor(url) ?? compile(url), shortCircuit: true } : next(url, context);
 }

@@ -19,7 +19,7 @@ interface Server {
   readonly replica: Replica;
 }
 
-const { DatabaseSync } = process.getBuiltinModule('node:sqlite') as { DatabaseSync: new (file: string) => Database };
+const { DatabaseSync } = process.getBuiltinModule('node:sqlite') as unknown as { DatabaseSync: new (file: string) => Database };
 const { scoresIn }: { scoresIn: (db: Database) => Application } = await import(String(process.argv[2]));
 const folder = mkdtempSync('scores-');
 const clock = new VirtualClock();

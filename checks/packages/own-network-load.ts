@@ -63,7 +63,7 @@ async function write(path: string): Promise<number> {
 }
 
 async function furtherWrites(): Promise<void> {
-  for (const goal = writes + WRITES_BETWEEN_KILLS; writes < goal; ) await pause(10);
+  for (const goal = writes + WRITES_BETWEEN_KILLS; writes < goal;) await pause(10);
 }
 
 const paths = Array.from({ length: WRITERS }, (_, i) => `/${i}`);

@@ -45,7 +45,7 @@ async function sessionBytesOf(contestant: Contestant): Promise<number> {
 async function fanOuts(port: number, timeMs: number): Promise<{ perSecond: number }> {
   const [writer, watchers] = [await openSession(port), await openSessions(port, WATCHERS)];
   const times: number[] = [];
-  for (const endMs = performance.now() + timeMs; performance.now() < endMs; ) times.push(await fanOut(writer, watchers));
+  for (const endMs = performance.now() + timeMs; performance.now() < endMs;) times.push(await fanOut(writer, watchers));
   await Promise.all([writer, ...watchers].map(closeSession));
   return { perSecond: 1_000 / median(times) };
 }

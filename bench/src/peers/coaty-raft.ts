@@ -109,7 +109,7 @@ class Ensemble implements PeerEnsemble {
 
   /** Runs until all nodes are idle. */
   #run(): void {
-    for (let busy = true; busy; ) {
+    for (let busy = true; busy;) {
       busy = false;
       for (const node of this.#nodes) {
         const { inbox } = node;

@@ -4,7 +4,7 @@
  * On a busy machine an answer can be late, so a history that differs after one is run again. An
  * intermittent bug can be missed in such a history.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Way } from '../../harness/way.ts';
 import { histories } from './arbitrary.ts';
 import { describeStep } from './columns.ts';

@@ -83,7 +83,7 @@ export function logOf(txns: readonly Uint8Array[]): Uint8Array {
 /** Recomputes the checksum of each record. */
 export function sealLog(bytes: Uint8Array): void {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  for (let at = LOG_HEADER_BYTES; at + RECORD_HEADER_BYTES <= bytes.length; ) {
+  for (let at = LOG_HEADER_BYTES; at + RECORD_HEADER_BYTES <= bytes.length;) {
     const start = at + RECORD_HEADER_BYTES;
     const end = start + view.getUint32(at + 8);
     if (end >= bytes.length) return;

@@ -1,7 +1,7 @@
 /** A fuzz target for the whole byte stream of a client, as TCP, TLS or WebSocket delivers it. */
 import { Duplex } from 'node:stream';
 import { encodeClientMessage } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as client from '../../../packages/protocol/test/arbitraries.ts';
 import { noCounts } from '../../../packages/system/src/net/listener-counts.ts';
 import { EventFrames } from '../../../packages/system/src/server/clients/event-frames.ts';

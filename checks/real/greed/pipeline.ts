@@ -46,7 +46,7 @@ export class Pipeline {
 
   private constructor(socket: Socket) {
     this.#socket = socket;
-    socket.on('data', (chunk) => this.#receive(chunk)).on('close', () => this.#onDone());
+    socket.on('data', (chunk: Buffer) => this.#receive(chunk)).on('close', () => this.#onDone());
   }
 
   static async open(port: number): Promise<Pipeline> {

@@ -132,5 +132,5 @@ export function abortOf(signal: AbortSignal): Promise<unknown> {
 export async function padUntilSnapshot(servers: string, path: string, pad: () => Promise<unknown>): Promise<void> {
   await using client = await connect(servers);
   const segment = async (): Promise<number> => (await client.getData(`/quorate/${path}/head`)).stat.version;
-  for (const first = await segment(); (await segment()) === first; ) await pad();
+  for (const first = await segment(); (await segment()) === first;) await pad();
 }

@@ -50,7 +50,7 @@ async function startWriter(hosts: string) {
     client,
     async progress(): Promise<void> {
       const signal = AbortSignal.timeout(WAIT_MS_MAX);
-      for (const goal = acknowledged.length + WRITES_PER_STEP; acknowledged.length < goal; ) await pause(10, undefined, { signal });
+      for (const goal = acknowledged.length + WRITES_PER_STEP; acknowledged.length < goal;) await pause(10, undefined, { signal });
     },
     async stop(): Promise<readonly string[]> {
       stopped = true;

@@ -178,7 +178,7 @@ class Life {
     const [world, book] = [this.#world, this.#book];
     book.isEnding = true;
     world.cutsOneIn = 2 ** 31;
-    for (let isDrained = false; !isDrained; ) {
+    for (let isDrained = false; !isDrained;) {
       const { host, shop, ended } = await this.#some('worker');
       const drained = drain(book, host, shop as Shop).then(
         () => (isDrained = true),

@@ -166,7 +166,7 @@ class Life {
   async #serve(ms: number, gapMs: number, only?: Instance): Promise<{ times: Promise<number>[] }> {
     const world = this.#world;
     const times: Promise<number>[] = [];
-    for (const endMs = world.nowMs + ms; world.nowMs < endMs; ) {
+    for (const endMs = world.nowMs + ms; world.nowMs < endMs;) {
       const web = only ?? pick(world.random, this.#webs);
       const { health } = web.coordinator;
       if (!health.isReady && world.cutsOneIn > 50) world.fail('Ready', `${web.name} is not ready: ${JSON.stringify(health)}`);

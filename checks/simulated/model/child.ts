@@ -13,5 +13,5 @@ process.once('message', (task: ModelTask) => {
     seconds: (performance.now() - startedAt) / 1000,
     rssBytes: process.resourceUsage().maxRSS * 1024,
   };
-  process.send?.({ type: 'outcome', outcome } satisfies ModelReport, () => process.disconnect());
+  process.send?.({ type: 'outcome', outcome } satisfies ModelReport, () => process.disconnect?.());
 });

@@ -12,8 +12,7 @@ export interface ModelOutcome extends Omit<Exploration, 'happened'> {
 }
 
 export type ModelReport =
-  | { readonly type: 'progress'; readonly progress: Progress }
-  | { readonly type: 'outcome'; readonly outcome: ModelOutcome };
+  { readonly type: 'progress'; readonly progress: Progress } | { readonly type: 'outcome'; readonly outcome: ModelOutcome };
 
 /** One level of a breadth-first search can hold very many states. */
 const HEAP_MB = 8_000;

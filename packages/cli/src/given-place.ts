@@ -45,9 +45,7 @@ export interface GivenDirectory {
 }
 
 export type GivenPlace =
-  | GivenDirectory
-  | { readonly kind: 'instance'; readonly access: InstanceAccess }
-  | { readonly kind: 'servers'; readonly hosts: string };
+  GivenDirectory | { readonly kind: 'instance'; readonly access: InstanceAccess } | { readonly kind: 'servers'; readonly hosts: string };
 
 interface PlaceRules {
   readonly values: AccessValues;

@@ -39,7 +39,7 @@ export async function mayStop(args: readonly string[], io: Io): Promise<ExitCode
   const address = hostPort(host, port);
   if (!URL.canParse(`http://${address}`)) throw new UsageError(`${address} is not an address: give HOST:PORT, like 127.0.0.1:8080`);
   const endMs = performance.now() + 1_000 * numberOf('--wait', values.wait ?? '0');
-  for (let told = ''; ; ) {
+  for (let told = ''; ;) {
     const { verdict, text } = await ask({ scheme, address }, io.stop);
     if (verdict === 'YES') {
       io.stdout.write(`yes: ${text}\n`);

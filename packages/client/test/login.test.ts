@@ -1,7 +1,7 @@
 /** The login by SASL, with a scripted mechanism and scripted servers. */
 import { type SaslMechanism, type SaslStep, SeededRandom, VirtualClock } from '@quorate/ports';
 import { ErrorCode, OpCode } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Client, type ClientOptions } from '../src/index.js';
 import { LOGIN_ROUNDS_MAX, LOGIN_TOKEN_BYTES_MAX } from '../src/machine/login.js';

@@ -1,5 +1,5 @@
 import type { SaslExchange, SaslMechanism, SaslStep } from '@quorate/ports';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { unicodeText } from '../../../checks/harness/arbitraries.ts';
 import { SASL_TOKEN_BYTES_MAX } from '../src/sasl/conversation.js';

@@ -113,7 +113,7 @@ test('a large directory is read in pages, each for the same few requests', () =>
   inVirtualTime({ servers: 1 }, async ({ ensemble, client, inspector, received }) => {
     await createMany(client, '/large', 5_000);
     const names: string[] = [];
-    for (let cursor: string | null | undefined; cursor !== null; ) {
+    for (let cursor: string | null | undefined; cursor !== null;) {
       const before = received();
       const page = await inspector.read((reader) => inspector.children.page(reader, '/large', cursor ?? undefined));
       expect(received() - before).toBeLessThan(60);

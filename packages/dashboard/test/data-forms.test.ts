@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { asJson, editable, fromBase64, toBase64 } from '../browser/page/data-forms.js';
 

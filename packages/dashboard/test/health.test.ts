@@ -1,6 +1,6 @@
 import type { Presence } from '@quorate/server/internal';
 import { hasQuorum } from '@quorate/zab';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CreateMode, formatSessionId, type Zxid } from 'quorate';
 import { expect, test } from 'vitest';
 import type { Health } from '../src/answers.js';

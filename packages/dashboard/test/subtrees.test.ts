@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CREATOR_ALL_ACL, CreateMode } from 'quorate';
 import { expect, test } from 'vitest';
 import { unicodeText } from '../../../checks/harness/arbitraries.ts';

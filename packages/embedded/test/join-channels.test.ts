@@ -1,6 +1,6 @@
 import { VirtualClock } from '@quorate/ports';
 import { encodeUtf8, frame } from '@quorate/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { InstanceCall } from '../src/join/core/call.js';
 import { Channels } from '../src/join/core/channels.js';

@@ -1,5 +1,5 @@
 import { membersOf } from '@quorate/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Entrant, planEntry, type Survey } from '../src/join/core/entry-plan.js';
 import { costOfLoss, whyUnadmitted } from '../src/join/core/explanations.js';

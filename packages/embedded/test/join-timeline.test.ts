@@ -1,6 +1,6 @@
 import { makeZxid } from '@quorate/protocol';
 import type { Server } from '@quorate/server';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Greeting } from '../src/join/core/greeting.js';
 import type { Host } from '../src/join/core/host.js';

@@ -110,7 +110,7 @@ export function cutSegment(disk: Disk, segment: Segment, zxid: Zxid): Steps<Segm
   const name = fileName('segment', segment.id);
   return withFile(disk, name, function* (file) {
     const reader = new SegmentReader(file, segment.id);
-    for (let place: SegmentPosition = segment.landmarkBefore((zxid - 1) as Zxid); ; ) {
+    for (let place: SegmentPosition = segment.landmarkBefore((zxid - 1) as Zxid); ;) {
       const read = yield* reader.next(place);
       if (read === undefined) throw new DiskError('IO', `${name} at byte ${place.offset}: a record cannot be read`, { file: name });
       place = placeAfter(read);

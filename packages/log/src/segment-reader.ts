@@ -94,7 +94,7 @@ export class SegmentReader {
    * flush that did not happen.
    */
   *wasDurable(offset: number): Steps<boolean> {
-    for (let at = offset + RECORD_ALIGNMENT; ; ) {
+    for (let at = offset + RECORD_ALIGNMENT; ;) {
       const bytes = yield* this.#readBytes(at, READ_BYTES);
       if (this.#failed) return true;
       const last = bytes.length - RECORD_HEADER_BYTES;

@@ -78,7 +78,7 @@ test.each([1, 2, 3])('the invariants of a store hold after each step (seed %i)',
   const disk = new MemoryDisk({ clock, sectorBytes: 128, onCall });
   const { storage } = open(disk, clock);
   const orders = new Orders();
-  for (let isBusy = true; isBusy || orders.results.length <= ORDERS; ) {
+  for (let isBusy = true; isBusy || orders.results.length <= ORDERS;) {
     if (orders.results.length <= ORDERS && randomBelow(random, 16) === 0) orders.add(storage, random);
     const before = writes + orders.durable;
     isBusy = clock.step();

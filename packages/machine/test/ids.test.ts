@@ -1,6 +1,6 @@
 /** Tests of the ids of commands, and of how long they are remembered. */
 import { finish } from '@quorate/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { beginStamps, forgetIds, noIds, sizeOfIds, useId } from '../src/core/state/used-ids.js';
 import { bank, ONE } from './support/bank.js';

@@ -1,5 +1,5 @@
 /** Tests of timers and monitors. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cancelTimer, noTimers, removeTimer, rewindTimers, setTimer, triggerMonitors } from '../src/core/state/timers.js';
 import { defineMachine } from '../src/index.js';

@@ -6,7 +6,7 @@ import { askWord, HostAddresses, HostResolver, tcpConnector } from '@quorate/con
 import { defineMachine } from '@quorate/machine';
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { ownNameKnown } from '@quorate/system/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Ensemble } from 'quorate';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { inTemporaryFolder } from '../../../checks/harness/bundle.ts';

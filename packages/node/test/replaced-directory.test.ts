@@ -166,7 +166,7 @@ describe('a FileDisk', () => {
     const disk = await locked(directory);
     const file = await call<DiskFile>((done) => disk.create('a', done));
     await call((done) => file.write(0, Uint8Array.of(1), done));
-    for (const untilMs = performance.now() + 100; performance.now() < untilMs; ) await call((done) => file.flush(done));
+    for (const untilMs = performance.now() + 100; performance.now() < untilMs;) await call((done) => file.flush(done));
     rmSync(join(directory, 'a'));
     await expect(call((done) => file.flush(done))).rejects.toThrow('a was removed or overwritten');
   });

@@ -332,7 +332,7 @@ class Content {
     if (end > this.#live.length) this.#live = grown(this.#live, Math.max(end, this.#live.length * 2));
     this.#live.set(bytes, offset);
     this.#liveLength = Math.max(this.#liveLength, end);
-    for (let at = offset; at < end; ) {
+    for (let at = offset; at < end;) {
       const next = Math.min(end, at - (at % sectorBytes) + sectorBytes);
       this.unflushed.push({ offset: at, bytes: bytes.slice(at - offset, next - offset) });
       at = next;

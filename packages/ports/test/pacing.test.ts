@@ -6,7 +6,7 @@ test('the event loop turns after each busy continuation, however many promises l
   const resume = async (depth: number): Promise<void> => {
     await paced(realClock, depth % 2 === 0 ? Promise.resolve() : Promise.reject(new Error('refused'))).catch(() => {});
     for (let left = depth; left > 0; left--) await Promise.resolve();
-    for (const endMs = realClock.now() + 20; realClock.now() < endMs; );
+    for (const endMs = realClock.now() + 20; realClock.now() < endMs;);
     order.push(depth);
     await new Promise((resolve) => setImmediate(() => resolve(order.push('loop'))));
   };
@@ -32,7 +32,7 @@ test.each([
 
 test('the error of a task is an uncaught exception, and the next task still runs', async () => {
   const caught: string[] = [];
-  process.setUncaughtExceptionCaptureCallback(({ message }) => caught.push(message));
+  process.setUncaughtExceptionCaptureCallback((error) => caught.push((error as Error).message));
   try {
     pace(realClock, () => {
       throw new Error('broken');

@@ -1,5 +1,5 @@
 import { VirtualClock } from '@quorate/ports';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 test('timers fire at their due time, and ties fire in the order in which they were set', () => {

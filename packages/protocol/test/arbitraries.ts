@@ -1,5 +1,5 @@
 /** Values of every kind that the protocol carries, for properties. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { bytes, int32, int64, nullableBytes, ordinaryZxid, requestsOf, text, zxid } from '../../../checks/harness/arbitraries.ts';
 import {
   type Acl,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { JuteReader, JuteWriter, type ProtocolErrorCode, type Zxid } from '../src/index.js';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { concatBytes, JuteWriter, LENT_BYTES_MIN, LentPieces } from '../src/internal.js';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SHORT_TEXT_MAX, TextKeys } from '../src/text-keys.js';
 import { TextMap } from '../src/text-map.js';

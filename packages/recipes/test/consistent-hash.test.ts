@@ -1,5 +1,5 @@
 /** The assignment of keys to members is even, the same for everybody, and steady. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { divide, hashText, memberFor } from '../src/index.js';
 

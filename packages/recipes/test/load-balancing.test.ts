@@ -1,5 +1,5 @@
 import { SeededRandom } from '@quorate/ports';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { anyOfThem, type Balancer, byKey, leastLoaded, roundRobin } from '../src/index.js';
 

@@ -1,6 +1,6 @@
 /** The work of groups and ballots grows with their job, and not with its square. */
 import { once } from 'node:events';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { ById } from '../src/groups/by-id.js';
 import { Discovery, Membership, Partitioner, TwoPhaseCommit, Voting } from '../src/index.js';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { permits } from '../src/access/acl.ts';
 import { grantedBy } from '../src/access/acl-index.ts';

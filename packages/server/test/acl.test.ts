@@ -1,5 +1,5 @@
 import { type Acl, CREATOR_ALL_ACL, ErrorCode, type Id, OPEN_ACL_UNSAFE, Permission, READ_ACL_UNSAFE } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { maskDigests, permits, resolveAcl } from '../src/access/acl.ts';
 import { addDigestAuth, digestId, isDigestId } from '../src/access/digest-auth.ts';

@@ -9,7 +9,7 @@ import {
   QUOTA_PATH,
 } from '@quorate/protocol/internal';
 import { DataTree } from '@quorate/tree';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { ServerOptions } from '../src/index.ts';
 import { TestEnsemble } from './support/test-ensemble.ts';

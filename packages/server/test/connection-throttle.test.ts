@@ -1,5 +1,5 @@
 import { SeededRandom, VirtualClock } from '@quorate/ports';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ConnectionGate } from '../src/connections/connection-throttle.ts';
 

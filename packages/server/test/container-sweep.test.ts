@@ -1,5 +1,5 @@
 import { type DecodedTxn, decodeTxn, makeZxid, OPEN_ACL_UNSAFE, OpCode } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { Leadership } from '../src/leader/leadership.ts';
@@ -75,7 +75,7 @@ class Scene {
   /** Advances by `ms`, one tick at a time, and returns the paths that the sweep deleted. */
   run(ms: number, apply = true): string[] {
     const before = this.proposals.length;
-    for (const end = this.now + ms; this.now < end; ) {
+    for (const end = this.now + ms; this.now < end;) {
       this.now += TICK_MS;
       this.#leader.tick();
       if (apply) this.apply();

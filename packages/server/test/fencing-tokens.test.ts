@@ -1,6 +1,6 @@
 import { VirtualClock } from '@quorate/ports';
 import { EPOCH_MAX, ErrorCode, encodeUtf8, epochOf, makeZxid, OpCode, type Zxid } from '@quorate/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lastTokenIn } from '../../../checks/harness/last-token.ts';
 import { runs } from '../../../checks/harness/runs.ts';

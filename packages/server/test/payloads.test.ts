@@ -1,5 +1,5 @@
 import { isProtocolError, makeZxid, NO_ZXID, OPEN_ACL_UNSAFE, OpCode } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeForwardedRequest, encodeForwardedRequest, type ForwardedRequest } from '../src/messages/forwarded-request.ts';
 import {

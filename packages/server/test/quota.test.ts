@@ -1,6 +1,6 @@
 import { ErrorCode, type MultiOp, OPEN_ACL_UNSAFE, OpCode } from '@quorate/protocol';
 import type { DataTree } from '@quorate/tree';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import type { TreeWrite } from '../src/messages/forwarded-request.ts';

@@ -2,7 +2,7 @@
 import { type Timer, VirtualClock } from '@quorate/ports';
 import { OPEN_ACL_UNSAFE, OpCode, Xid } from '@quorate/protocol/internal';
 import type { Transport } from '@quorate/zab';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { REST_MS } from '../src/ticker.ts';
 import { RecordedClient } from './support/recorded-client.ts';

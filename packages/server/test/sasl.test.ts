@@ -1,6 +1,6 @@
 import type { SaslMechanism, SaslStep } from '@quorate/ports';
 import { type Acl, OpCode } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LOGIN_MS_MAX, LOGINS_MAX, ROUNDS_MAX, TOKEN_BYTES_MAX } from '../src/access/sasl-logins.ts';
 import type { ClientLink, SaslServerOptions, Server, ServerOptions } from '../src/index.ts';

@@ -1,5 +1,5 @@
 import { openDashboard } from '@quorate/dashboard/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Registry } from 'prom-client';
 import { CreateMode, READ_ACL_UNSAFE } from 'quorate';
 import { expect, test, vi } from 'vitest';

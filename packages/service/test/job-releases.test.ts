@@ -146,7 +146,7 @@ test.each([
 ])('a task that %s is given up after %i attempts, with one error', async (_, expected, harm) => {
   const world = await SlowWorld.open();
   let attempts = 0;
-  for (let before = -1; attempts > before; ) {
+  for (let before = -1; attempts > before;) {
     before = attempts;
     const instance = await world.join();
     instance.coordinator.job('invoices', '1 0 1 1 *', { rerun: true }, () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ZooKeeperError } from 'quorate';
 import { expect, test, vi } from 'vitest';
 import { nextStep } from '../src/coordinator/jobs/job-plan.js';

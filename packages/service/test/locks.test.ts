@@ -4,7 +4,7 @@ import { hostname } from 'node:os';
 import { checkedController, type OperationResult } from '@quorate/client/internal';
 import { TextMap } from '@quorate/protocol/internal';
 import { listen } from '@quorate/system';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Connector, CreateMode, Ensemble, READ_ACL_UNSAFE, ZooKeeperError } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { expectWarnings } from '../../../checks/harness/warnings.ts';

@@ -1,6 +1,6 @@
 /** The parts that jobs and queues share: the rules for retries, and one attempt. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { RecipeError, SeededRandom, VirtualClock, ZooKeeperError } from 'quorate';
 import { expect, test, vi } from 'vitest';
 import { Attempt, type AttemptResult } from '../src/coordinator/runs/attempt.js';

@@ -1,6 +1,6 @@
 import { SeededRandom } from '@quorate/ports';
 import { Cron } from 'croner';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DAY_MS, drawSpec, HOUR_MS, nextChange, timesOf, ZONES } from '../../../checks/harness/cron-oracle.ts';
 import { EXPRESSION_LENGTH_MAX, Schedules } from '../src/cron/schedules.js';

@@ -1,5 +1,5 @@
 import { isProtocolError } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SessionTable } from '../src/index.js';
 

@@ -1,5 +1,5 @@
 import { EventType } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { type WatchChange, type WatchFiring, type WatchKind, WatchTable } from '../src/index.js';

@@ -1,7 +1,7 @@
 import { Duplex } from 'node:stream';
 import { FrameWriter } from '@quorate/connect/internal';
 import { type EventMessage, encodeServerMessage, JuteWriter, NO_ZXID } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { EventFrames } from '../src/server/clients/event-frames.js';
 

@@ -88,7 +88,7 @@ describe('FileDisk', () => {
       expect([await isLocked(directory), socketsIn(directory)]).toEqual([true, ['lock-1']]);
     };
     await expectLocked();
-    for (let isFull = false; !isFull; ) {
+    for (let isFull = false; !isFull;) {
       const probe = connect(join(directory, 'lock-1'));
       isFull = await once(probe, 'connect').then(
         () => false,

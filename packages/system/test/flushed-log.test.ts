@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Disk, LogFile } from '@quorate/ports/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, vi } from 'vitest';
 import { test } from '../../../checks/harness/fixtures.ts';
 import {

@@ -1,5 +1,5 @@
 /** Compares the verdict on a lock with a model of kernels, mounts and containers. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isLockName, lockOf, noteName, parseNote } from '../src/store/lock/lock-names.ts';
 import { needsNote, type OwnView, verdictOf } from '../src/store/lock/verdict.ts';

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { realClock, runtimeOf } from '@quorate/ports/internal';
 import { crc32OfBytes, crc32OfPayload } from '@quorate/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 
 test("a payload has the same checksum with the platform's function and without it", () => {

@@ -1,7 +1,7 @@
 import { Socket } from 'node:net';
 import { Duplex, PassThrough } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { silent } from '../src/logging/logger.js';
 import { PEER_ROOM_BYTES } from '../src/net/limits.js';

@@ -15,7 +15,7 @@ import {
   opCodeName,
 } from '@quorate/protocol/internal';
 import type { Server } from '@quorate/server';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { decodeRequestBody } from '../../../checks/harness/request-body.ts';
 import { runs, stride } from '../../../checks/harness/runs.ts';

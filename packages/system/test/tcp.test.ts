@@ -39,7 +39,7 @@ async function connected() {
 async function rawSocket(to: Listener = listener) {
   const socket = connectSocket(to.port, to.host);
   const splitter = new FrameSplitter();
-  socket.on('data', (chunk) => splitter.push(chunk));
+  socket.on('data', (chunk: Buffer) => splitter.push(chunk));
   socket.on('error', () => {});
   closers.push(() => socket.destroy());
   await once(socket, 'connect');

@@ -1,5 +1,5 @@
 import { pathFault } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { acls, faultSchedules, paths, requests } from '../src/fast-check/index.ts';
 import { virtualEnsemble } from '../src/index.ts';

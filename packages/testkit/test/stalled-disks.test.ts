@@ -1,5 +1,5 @@
 /** `Ensemble.stallDisk`, and what clients get from an ensemble with such a disk. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Lock, SeededRandom } from 'quorate';
 import { expect, test } from 'vitest';
 import { virtualEnsemble } from '../src/index.js';

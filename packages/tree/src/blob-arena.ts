@@ -311,7 +311,7 @@ export class BlobArena {
     const packed = bytes.slice(0, end);
     if (live === end) return packed;
     let length = 0;
-    for (let at = 0; at < end; ) {
+    for (let at = 0; at < end;) {
       const isUsed = this.owners.blobOf(this.locateIn(bytes, at)) === placeOf(number, at);
       const size = this.sizeFrom(at);
       if (isUsed) {
@@ -332,7 +332,7 @@ export class BlobArena {
     const number = this.chunks.length;
     const isChunk = bytes.length <= this.chunkBytes && number < this.chunksMax;
     if (isChunk) this.chunks.push(chunkOf(bytes, bytes.length, true));
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const owner = this.locateIn(bytes, at);
       const end = at + this.sizeFrom(at);
       const isWhole = this.dataBytes >= -1 && this.dataAt + Math.max(this.dataBytes, 0) <= end && end <= bytes.length;
@@ -463,7 +463,7 @@ export class BlobArena {
   }
 
   private copyLiving(number: number, { bytes, end }: Chunk): void {
-    for (let at = 0; at < end; ) {
+    for (let at = 0; at < end;) {
       const blob = placeOf(number, at);
       const owner = this.locate(blob);
       const size = this.sizeFrom(at);

@@ -48,7 +48,7 @@ export class DigestUpkeep {
   private isDigested(node: NodeHandle): boolean {
     const { rows } = this.store;
     const outside = rows.int(this.quotaRoot, Int.parent);
-    for (let at = node; at !== ROOT; ) {
+    for (let at = node; at !== ROOT;) {
       at = rows.int(at, Int.parent) as NodeHandle;
       if (at === outside) return false;
     }
@@ -63,7 +63,7 @@ export class DigestUpkeep {
     const parents = [{ node: ROOT, path: ROOT_REMAINDER }];
     let count = 0;
     for (let parent = parents.pop(); parent !== undefined; parent = parents.pop())
-      for (let node = rows.int(parent.node, Int.firstChild) as NodeHandle; node !== NO_NODE; ) {
+      for (let node = rows.int(parent.node, Int.firstChild) as NodeHandle; node !== NO_NODE;) {
         const path = childRemainder(parent.path, rows.nameBytes(node));
         this.rebuildOne(node, path);
         if (node !== outside && rows.int(node, Int.childCount) > 0) parents.push({ node, path });

@@ -12,7 +12,7 @@ export class NameEncoder {
 
   /** Yields the names of a znode and its later siblings, each after its length. */
   *pieces(rows: ZnodePages, first: NodeHandle): Generator<Uint8Array, void> {
-    for (let node = first; node !== NO_NODE; ) {
+    for (let node = first; node !== NO_NODE;) {
       const { piece, next } = this.pieceFrom(rows, node);
       node = next;
       yield piece;

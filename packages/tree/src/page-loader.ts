@@ -160,7 +160,7 @@ export class PageLoader {
     const parents: Parent[] = [{ node: ROOT, pathLength: 0, last: NO_NODE, count: 0 }];
     let linked = 1;
     for (let parent = parents.pop(); parent !== undefined; parent = parents.pop()) {
-      for (let node = rows.int(parent.node, Int.firstChild) as NodeHandle; node !== NO_NODE; ) {
+      for (let node = rows.int(parent.node, Int.firstChild) as NodeHandle; node !== NO_NODE;) {
         node = this.link(parent, node, parents);
         if (endsStep(++linked)) yield;
       }

@@ -51,7 +51,7 @@ const BLOCK_BYTES = 63 * 1024;
 export function* encodePages(image: StoreImage, moment: Moment): Generator<Uint8Array> {
   const writer = new JuteWriter();
   const records = writeRecords(writer, image, moment);
-  for (let isDone = false; !isDone; ) {
+  for (let isDone = false; !isDone;) {
     const lengthAt = writer.beginLength();
     isDone = records.next().done === true;
     writer.endLength(lengthAt);

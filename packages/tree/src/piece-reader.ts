@@ -53,7 +53,7 @@ export class PieceReader {
   }
 
   private fill(bytes: Uint8Array): void {
-    for (let filled = 0; filled < bytes.length; ) {
+    for (let filled = 0; filled < bytes.length;) {
       const part = this.fromPiece(Math.min(bytes.length - filled, this.leftInPiece));
       bytes.set(part, filled);
       filled += part.length;

@@ -26,7 +26,7 @@ export function beginStats(store: ZnodeStore, path: string): void {
 
 /** Counts all stats anew. */
 export function recountStats(store: ZnodeStore): void {
-  for (const paths: string[] = [QUOTA_PATH]; ; ) {
+  for (const paths: string[] = [QUOTA_PATH]; ;) {
     const path = paths.pop();
     if (path === undefined) return;
     beginStats(store, path);
@@ -39,7 +39,7 @@ export function recountStats(store: ZnodeStore): void {
 export function quotasOver(store: ZnodeStore, path: string): string[] {
   const quotas: string[] = [];
   let node = store.find(QUOTA_PATH);
-  for (let start = 1; node !== undefined && start < path.length; ) {
+  for (let start = 1; node !== undefined && start < path.length;) {
     const slash = path.indexOf('/', start);
     const end = slash === -1 ? path.length : slash;
     node = store.index.find(node, path, start, end);

@@ -143,7 +143,7 @@ function* writeZnodes(
   writer.int(rows.count);
   let position = 0;
   let depth = 0;
-  for (let node = ROOT; ; ) {
+  for (let node = ROOT; ;) {
     writeZnode(writer, rows, node, depth, listPositions.get(rows.int(node, Int.acl)) as number);
     if (rows.int(node, Int.owner) !== NO_OWNER) ephemeralPositions.set(node, position);
     if (writer.length >= stepBytes) yield;

@@ -201,7 +201,7 @@ export class ZnodeStore {
     if (known !== undefined) return known;
     const { rows } = this;
     const names: string[] = [];
-    for (let child = rows.int(parent, Int.firstChild) as NodeHandle; child !== NO_NODE; ) {
+    for (let child = rows.int(parent, Int.firstChild) as NodeHandle; child !== NO_NODE;) {
       names.push(rows.name(child));
       child = rows.int(child, Int.nextSibling) as NodeHandle;
     }
@@ -259,7 +259,7 @@ export class ZnodeStore {
     if (knownParent.length === nameAt && path.startsWith(knownParent)) return this.knownParentNode;
     if (!path.startsWith('/')) return undefined;
     let node = ROOT;
-    for (let start = 1; start < nameAt; ) {
+    for (let start = 1; start < nameAt;) {
       const slash = path.indexOf('/', start);
       const child = this.index.find(node, path, start, slash);
       if (child === undefined) return undefined;

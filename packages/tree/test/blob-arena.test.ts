@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BlobArena, type BlobOwners, NO_BLOB } from '../src/blob-arena.js';
 

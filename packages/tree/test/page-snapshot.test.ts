@@ -8,7 +8,7 @@ import {
   type Txn,
   type Zxid,
 } from '@quorate/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesCopiedBy } from '../../../checks/harness/copied-bytes.ts';
 import { DataTree, type DataTreeOptions, PieceReader } from '../src/internal.js';

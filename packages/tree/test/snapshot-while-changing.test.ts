@@ -1,5 +1,5 @@
 import { finish, OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Zxid } from '@quorate/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree } from '../src/index.js';

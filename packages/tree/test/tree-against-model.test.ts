@@ -1,5 +1,5 @@
 import { ErrorCode, finish, OpCode, type OpResult, type Txn, type TxnDigest, type Zxid } from '@quorate/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree, type TxnResult } from '../src/index.js';

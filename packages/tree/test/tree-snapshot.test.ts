@@ -1,5 +1,5 @@
 import { isProtocolError, OPEN_ACL_UNSAFE, OpCode, READ_ACL_UNSAFE, type Txn } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { DataTree, type NodeHandle } from '../src/index.js';

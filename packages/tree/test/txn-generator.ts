@@ -1,6 +1,6 @@
 /** Generates valid random txns. fast-check draws an attempt, and the model turns it into a txn. */
 import { type Acl, ErrorCode, OPEN_ACL_UNSAFE, OpCode, type OpResult, READ_ACL_UNSAFE, type Txn, type Zxid } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { DataTree } from '../src/index.js';
 import type { TreeModel } from './tree-model.js';
 

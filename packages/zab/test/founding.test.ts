@@ -2,7 +2,7 @@
 import { VirtualClock } from '@quorate/ports';
 import { makeZxid } from '@quorate/protocol';
 import { type Effect, MemoryNetwork, MemoryStorage, Replica, type Sid } from '@quorate/zab';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { TestEnsemble } from './ensemble.js';

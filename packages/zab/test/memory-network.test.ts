@@ -1,6 +1,6 @@
 import { VirtualClock } from '@quorate/ports';
 import { type Channel, type ChannelHandler, MemoryNetwork, type Sid, type TransportHandler } from '@quorate/zab';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 /** A server that records the events it receives. */

@@ -2,7 +2,7 @@
 import { VirtualClock } from '@quorate/ports';
 import { makeZxid, type Zxid } from '@quorate/protocol';
 import { type Application, MemoryNetwork, MemoryStorage, Replica, type Run, type Sid, type Status, type Storage } from '@quorate/zab';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 

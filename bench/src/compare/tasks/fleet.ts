@@ -87,7 +87,7 @@ export class Fleet {
   }
 
   async #untilAllHaveRun(): Promise<void> {
-    for (const giveUpAtMs = performance.now() + STALL_MS; ; ) {
+    for (const giveUpAtMs = performance.now() + STALL_MS; ;) {
       await sleep(POLL_MS);
       const runs = await askAll(this.#workers, { type: 'count' });
       if (runs === this.#added) return;

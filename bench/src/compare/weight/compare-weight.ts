@@ -181,7 +181,7 @@ async function idleRounds(children: readonly Child[], { rounds, timeMs }: Omit<C
     return { atMs: mean('atMs'), processorMs: mean('processorMs'), wakeUps: mean('wakeUps'), bytes: mean('bytes') };
   };
   const results: Idle[] = [];
-  for (let before = await read(); results.length < rounds; ) {
+  for (let before = await read(); results.length < rounds;) {
     await sleep(timeMs * IDLE_ROUND_FACTOR);
     const after = await read();
     const perMs = (key: keyof Usage): number => (after[key] - before[key]) / (after.atMs - before.atMs);

@@ -77,7 +77,7 @@ export function follow<T>(client: Client, path: string, followed: Followed<T>, o
 }
 
 async function* following<T>(client: Client, path: string, { read, same }: Followed<T>, signal: AbortSignal): AsyncGenerator<T, void> {
-  for (let last: { readonly value: T } | undefined; !isFinal(client.state); ) {
+  for (let last: { readonly value: T } | undefined; !isFinal(client.state);) {
     const change = nextChange(client, path, signal);
     try {
       const value = await read({ watch: change.watcher, signal, retry: WHILE_IT_LIVES });

@@ -41,7 +41,7 @@ export async function survey(reader: Reader): Promise<Survey> {
   };
 
   let visitsLeft = VISITS_MAX;
-  for (let level = ['/']; level.length > 0; ) {
+  for (let level = ['/']; level.length > 0;) {
     visitsLeft -= level.length;
     const next = interleaved(await inBatches(level, visit));
     if (next.length > visitsLeft) isComplete = false;

@@ -122,7 +122,7 @@ export async function exportSubtree(
       return { children: [] };
     });
 
-  for (let level: Entry[] = [{ path: '/' }]; level.length > 0; ) {
+  for (let level: Entry[] = [{ path: '/' }]; level.length > 0;) {
     if (znodes.length + level.length > znodesMax) throw tooLarge(`${znodesMax} znodes`);
     const results = await inBatches(level, readIfAllowed);
     for (const { znode } of results) if (znode !== undefined) znodes.push(znode);

@@ -26,7 +26,7 @@ export interface RecoveredEnsemble {
 export async function recoverEnsemble(access: InstanceAccess): Promise<RecoveredEnsemble> {
   refuseUnknown('recoverEnsemble', access, ACCESS_NAMES);
   const asked: string[] = [];
-  for (let address = access?.address; !asked.includes(address); ) {
+  for (let address = access?.address; !asked.includes(address);) {
     asked.push(address);
     const [{ heir, redirect = address }] = await ask({ ...access, address }, 'recover');
     if (heir !== undefined) return heir;

@@ -159,7 +159,7 @@ export class ServerThread {
     const worker = startThread(script, { name: NAME, workerData, env, trackUnmanagedFds: false, resourceLimits: threadLimits() });
     let cause: Error | undefined;
     worker.on('message', (message: FromThread) => this.#onMessage(message, worker, unreadLines));
-    worker.on('error', (error) => {
+    worker.on('error', (error: Error) => {
       cause = error;
     });
     worker.on('exit', (exitCode) => this.#onExit(cause ?? new Error(`it has exited with code ${exitCode}`)));

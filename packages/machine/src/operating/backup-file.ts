@@ -163,7 +163,7 @@ function checkHeader(header: DataView): void {
 
 async function readAt(handle: PlatformFile, at: number, length: number): Promise<Uint8Array> {
   const bytes = new Uint8Array(length);
-  for (let filled = 0; filled < length; ) {
+  for (let filled = 0; filled < length;) {
     const { bytesRead } = await handle.read(bytes, filled, length - filled, at + filled);
     if (bytesRead === 0) throw new Error('it became shorter while it was read');
     filled += bytesRead;

@@ -17,7 +17,7 @@ export const BLOCK_BYTES = 448 * 1024;
  */
 export async function nextBlock(pieces: Iterator<Uint8Array>, clock: Clock, signal: AbortSignal | undefined): Promise<Uint8Array> {
   const taken: Uint8Array[] = [];
-  for (let bytes = 0; bytes < BLOCK_BYTES; ) {
+  for (let bytes = 0; bytes < BLOCK_BYTES;) {
     throwIfAborted(signal);
     const next = pieces.next();
     if (next.done === true) break;
@@ -31,7 +31,7 @@ export async function nextBlock(pieces: Iterator<Uint8Array>, clock: Clock, sign
 /** Returns true if a snapshot has at most `bytesMax`. Keeps none of it, and reads no further. */
 export async function fitsInto(bytesMax: number, pieces: Iterator<Uint8Array>, clock: Clock, signal: AbortSignal): Promise<boolean> {
   try {
-    for (let bytes = 0; bytes <= bytesMax; ) {
+    for (let bytes = 0; bytes <= bytesMax;) {
       const { length } = await nextBlock(pieces, clock, signal);
       if (length === 0) return true;
       bytes += length;

@@ -90,7 +90,7 @@ export async function sweep(route: Route, paths: readonly string[]): Promise<voi
 async function sweepOnce(route: Route, paths: readonly string[]): Promise<boolean> {
   const { root, head } = route.layout;
   if (paths.includes(head)) return false;
-  for (let at = 0; at < paths.length; ) {
+  for (let at = 0; at < paths.length;) {
     const [batch = []] = pathBatches(route.client, paths.slice(at, at + DELETES_MAX), DELETES_MAX, absenceOf(route, head));
     const deletes = batch.map(deletionOf);
     // The deletes come first, because they make room below a quota.

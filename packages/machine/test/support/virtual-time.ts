@@ -7,7 +7,7 @@ export async function settled<T>(clock: VirtualClock, promise: Promise<T>, withi
     progress.isSettled = true;
   };
   promise.then(note, note);
-  for (const endMs = clock.now() + withinMs; !progress.isSettled; ) {
+  for (const endMs = clock.now() + withinMs; !progress.isSettled;) {
     if (!clock.step(endMs)) await new Promise(setImmediate).then(() => progress.isSettled || clock.step(endMs) || stuck());
     for (let turn = 0; turn < 6; turn++) await undefined;
   }

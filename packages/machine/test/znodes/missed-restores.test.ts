@@ -1,5 +1,5 @@
 /** A reader is away while its server restarts or goes back, and other replicas write snapshots. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CreateMode, Ensemble, SeededRandom, VirtualClock } from 'quorate';
 import { expect, test } from 'vitest';
 import { RestorableStores } from '../../../../checks/harness/restorable-stores.ts';

@@ -308,7 +308,7 @@ export class DoubleBarrier {
    * Then the client that finds no other member left removes `ready`.
    */
   async #untilRoundEnds(round: Round, options: CallOptions): Promise<void> {
-    for (let first = round.keeper; ; ) {
+    for (let first = round.keeper; ;) {
       await firstOf(options, [(bounds) => this.#untilReadyGoes(round, bounds), (bounds) => untilGone(this.#client, first, bounds)]);
       if (!isSameRound(await this.#readRound(options), round)) return;
       const next = (await this.#membersOf(round, options))[0];

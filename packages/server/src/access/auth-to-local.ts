@@ -19,7 +19,7 @@ const RULE = /^(?:DEFAULT|RULE:\[(\d+):([^\]]*)\](?:\(([^)]*)\))?(?:s\/([^/]*)\/
 /** Parses rules. Returns a text that names the fault if one is invalid. */
 export function parseAuthToLocal(text: string): AuthToLocal | string {
   const rules: Rule[] = [];
-  for (let rest = text.trim(); rest !== ''; ) {
+  for (let rest = text.trim(); rest !== '';) {
     const found = RULE.exec(rest);
     if (found === null) return `${JSON.stringify(rest)} is neither DEFAULT nor RULE:[n:format](pattern)s/from/to/`;
     try {

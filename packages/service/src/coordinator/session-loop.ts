@@ -130,7 +130,7 @@ export class RunningLoop<T> implements SessionLoop<T> {
   async #loop(signal: AbortSignal): Promise<void> {
     const { clock } = this.#context.sessions;
     await this.#options.former;
-    for (let pauseMs = 0; !signal.aborted; ) {
+    for (let pauseMs = 0; !signal.aborted;) {
       const client = await this.#connect(signal);
       const beganAtMs = clock.now();
       const hasClosedIt = client !== undefined && (await this.#serve(client, signal));

@@ -18,7 +18,7 @@ const MADE_UP_MAX = 120;
 
 export function zonedSchedule(times: LocalTimes, zone: TimeZone): Schedule {
   return (afterMs) => {
-    for (let fromMs = afterMs; ; ) {
+    for (let fromMs = afterMs; ;) {
       const stretch = zone.around(fromMs);
       const nextMs = nextIn(stretch, times, fromMs);
       if (nextMs === Infinity) return undefined;

@@ -47,7 +47,7 @@ interface TracedCall {
   readonly error?: { readonly code?: string };
 }
 
-const calls = tracingChannel<unknown, TracedCall>('quorate:client.call');
+const calls = tracingChannel<TracedCall>('quorate:client.call');
 const spansOfCalls = new WeakMap<TracedCall, Span>();
 
 export class Tracing implements Telemetry {

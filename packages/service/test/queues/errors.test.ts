@@ -1,6 +1,6 @@
 /** The error of a task is stored as text, and keeps its name and its message. */
 import { readFile } from 'node:fs/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { errorOf, restorableFailureOf } from '../../src/coordinator/runs/failure.js';
 import { openQueue } from '../support/queues.js';

@@ -1,5 +1,5 @@
 /** Whatever blocks and kills a task meets, it succeeds only if it has done all its steps. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Coordinator, NonRetriableError } from '../../src/index.js';
 import { EXPIRY_MS, type Instance, SESSION_MS, SlowWorld } from '../support/slow-world.js';
@@ -92,7 +92,7 @@ test.each(Object.entries(RUNNERS))('%s succeeds only after all its steps', async
     };
 
     let isSuccess = await start();
-    for (let runsBefore = -1; runs > runsBefore; ) {
+    for (let runsBefore = -1; runs > runsBefore;) {
       runsBefore = runs;
       if (!isAlive) isSuccess = await start();
       await world.pass(3 * EXPIRY_MS);

@@ -10,7 +10,7 @@ export class Adler32 {
 
   add(bytes: Uint8Array): this {
     let [a, b] = [this.#a, this.#b];
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const end = Math.min(bytes.length, at + BYTES_BEFORE_MODULO);
       for (; at < end; at++) {
         a += bytes[at] as number;

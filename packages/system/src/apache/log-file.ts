@@ -83,7 +83,7 @@ export async function readLog(source: LogSource, file: string, { onTxn, onBytes 
   if (header.length < HEADER_BYTES || header.every((byte) => byte === 0)) return { offset: 0, torn: header.some((byte) => byte !== 0) };
   if (uint32(header, 0) !== MAGIC) throw new ApacheFileError('DAMAGED', { file, offset: 0 }, 'a log begins with ZKLG');
   if (uint32(header, 4) !== VERSION) throw new ApacheFileError('UNSUPPORTED', { file, offset: 4 }, `a log of version ${uint32(header, 4)}`);
-  for (let offset = HEADER_BYTES; ; ) {
+  for (let offset = HEADER_BYTES; ;) {
     const bytes = await recordAt(log, file, offset);
     if (bytes === undefined) return await endAt(log, file, offset);
     onTxn({ ...txnOf(bytes, file, offset), offset });

@@ -53,7 +53,7 @@ export class DiskCalls {
     try {
       let offset = 0;
       for (const piece of pieces) {
-        for (let at = 0; at < piece.length; ) at += await this.promise('write', [descriptor, offset + at], piece.subarray(at));
+        for (let at = 0; at < piece.length;) at += await this.promise('write', [descriptor, offset + at], piece.subarray(at));
         offset += piece.length;
       }
       await this.promise('fsync', [descriptor]);

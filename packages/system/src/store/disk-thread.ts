@@ -46,7 +46,7 @@ export class DiskThread {
       trackUnmanagedFds: false,
     });
     this.#worker.on('message', (message: Message) => this.#onMessage(message));
-    this.#worker.on('error', (error) => {
+    this.#worker.on('error', (error: Error) => {
       handler.onFailure(this, error);
       for (const job of [this.#job, ...this.#queue]) job?.done(error);
     });

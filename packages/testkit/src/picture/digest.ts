@@ -23,7 +23,7 @@ export function foldRepetitions<Event extends RunEvent>(events: readonly Event[]
   for (const lane of new Set(events.map((event) => event.lane))) {
     const own = events.filter((event) => event.lane === lane);
     const shapes = own.map(shapeOf);
-    for (let end = own.length; end > 0; ) {
+    for (let end = own.length; end > 0;) {
       const { length, rounds } = loopBefore(shapes, end);
       for (const event of own.slice(end - length, end)) times.set(event, rounds);
       end -= length * rounds;

@@ -156,7 +156,7 @@ export class Trial {
     const poll = (): boolean => (isOver ||= this.hasFailed || holds());
     const limitMs = Math.max(this.#world.until === undefined ? 0 : OWN_WAIT_MS, this.#patience * this.timeoutMs);
     let cause: unknown;
-    for (let seen: number | undefined; !isOver && seen !== this.progress(); ) {
+    for (let seen: number | undefined; !isOver && seen !== this.progress();) {
       seen = this.progress();
       cause = await this.#waitOnce(poll, limitMs);
     }

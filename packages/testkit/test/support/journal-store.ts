@@ -8,11 +8,7 @@ import type { Suite } from '../../../../checks/harness/run-suite.ts';
 import { rowsOf, type Tables } from './table-store.js';
 
 type Bug =
-  | 'appends behind the tail'
-  | 'appends behind a short tail'
-  | 'leaves the tail'
-  | 'trusts the directory'
-  | 'leaves the staging file';
+  'appends behind the tail' | 'appends behind a short tail' | 'leaves the tail' | 'trusts the directory' | 'leaves the staging file';
 
 type Entry = { readonly append: Run } | { readonly truncate: number } | { readonly compact: Snapshot } | { readonly set: Partial<Tables> };
 

@@ -16,15 +16,7 @@ import { UnreadableLogError } from './unreadable-log.js';
 const LOG_READ_BYTES = 1024 * 1024;
 
 type ForApplication =
-  | 'deliver'
-  | 'restore'
-  | 'status'
-  | 'request'
-  | 'revalidate'
-  | 'heartbeat'
-  | 'heartbeatReceived'
-  | 'synced'
-  | 'readSnapshot';
+  'deliver' | 'restore' | 'status' | 'request' | 'revalidate' | 'heartbeat' | 'heartbeatReceived' | 'synced' | 'readSnapshot';
 
 export class PortEffects {
   readonly channels: Channels;

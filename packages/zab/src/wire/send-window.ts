@@ -28,7 +28,7 @@ export class SendWindow {
   take(bytesMax: number): Uint8Array {
     const count = Math.min(bytesMax, this.queuedBytes, WINDOW_BYTES - this.unconfirmedBytes);
     const parts: Uint8Array[] = [];
-    for (let left = count; left > 0; ) {
+    for (let left = count; left > 0;) {
       const first = this.#queue.peek() as Uint8Array;
       const part = this.#offset === 0 && first.length <= left ? first : first.subarray(this.#offset, this.#offset + left);
       parts.push(part);

@@ -1,7 +1,7 @@
 /** SASL between servers, in virtual time: who is admitted, what is logged, and the limits. */
 import { SeededRandom } from '@quorate/ports';
 import { encodeUtf8, JuteWriter, makeZxid } from '@quorate/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MemoryPeerStreams } from '../../../../checks/harness/memory-peer-streams.ts';
 import { runs } from '../../../../checks/harness/runs.ts';

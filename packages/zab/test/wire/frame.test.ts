@@ -1,5 +1,5 @@
 import { SeededRandom } from '@quorate/ports';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bytesCopiedBy } from '../../../../checks/harness/copied-bytes.ts';
 import { runs } from '../../../../checks/harness/runs.ts';

@@ -1,6 +1,6 @@
 import { isProtocolError, JuteWriter, makeZxid, type Zxid } from '@quorate/protocol';
 import type { Message, Notification } from '@quorate/zab';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { encodeMessage } from '../../../../checks/harness/encoded-message.ts';
 import { runs } from '../../../../checks/harness/runs.ts';

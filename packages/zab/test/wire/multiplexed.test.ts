@@ -1,6 +1,6 @@
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { type ByteChannel, type ByteChannelHandler, framed, type Medium, type MultiplexedOptions, multiplexed } from '@quorate/zab';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import { DirectMedium } from '../../../../checks/harness/direct-medium.ts';
 import { QUEUE_BYTES_MAX } from '../../src/wire/multiplexed/packet-channel.js';

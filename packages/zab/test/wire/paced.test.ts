@@ -1,6 +1,6 @@
 import { VirtualClock } from '@quorate/ports';
 import type { Zxid } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { Channel, ChannelHandler, Message, Transport } from '../../src/index.js';
 import { HELD_TXNS_MAX, HOLD_MS, paced, STREAK_MIN } from '../../src/wire/paced.js';

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { SeededRandom, VirtualClock } from '@quorate/ports';
 import { JuteWriter } from '@quorate/protocol';
 import type { Medium } from '@quorate/zab';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { channelsOn } from '../../src/wire/ensemble-medium.js';
 import { decodePacket, encodePacket, type Packet } from '../../src/wire/multiplexed/packet.js';

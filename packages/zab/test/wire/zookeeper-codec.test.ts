@@ -1,6 +1,6 @@
 /** Tests ZooKeeper's wire format: the field layout, and that any input is decoded or refused. */
 import { concatBytes, isProtocolError, JuteWriter, LENT_BYTES_MIN, makeZxid, ProtocolError, type Zxid } from '@quorate/protocol/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { encodeMessage } from '../../../../checks/harness/encoded-message.ts';
 import { ByteQueue } from '../../src/wire/byte-queue.js';

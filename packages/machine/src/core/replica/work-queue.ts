@@ -230,7 +230,7 @@ export class WorkQueue {
   #runLane(lane: Lane, slice: Slice, fromMs: number): void {
     const slices = Math.min(SLICES_MAX, 1 + Math.floor(lane.backlogBytes / BACKLOG_BYTES_PER_SLICE));
     this.#sliceEndMs = fromMs + slices * slice.ms;
-    for (let steps = 0; !lane.isIdle && steps < slices * slice.steps && (steps === 0 || !this.isTurnOver()); ) steps += lane.step();
+    for (let steps = 0; !lane.isIdle && steps < slices * slice.steps && (steps === 0 || !this.isTurnOver());) steps += lane.step();
   }
 }
 

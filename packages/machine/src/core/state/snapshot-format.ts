@@ -52,7 +52,7 @@ export class SectionReader {
 
   #take(length: number): Uint8Array {
     const parts: Uint8Array[] = [];
-    for (let left = length; left > 0; ) {
+    for (let left = length; left > 0;) {
       const piece = this.#pieces[this.#index];
       if (piece === undefined) throw new MachineError('WRONG_MACHINE', 'the snapshot is incomplete, or was not written by a machine');
       const part = piece.subarray(this.#offset, this.#offset + left);

@@ -42,7 +42,7 @@ export async function firstTasks(query: Query, state: TaskState, limit: number):
 }
 
 export async function* allTasks(query: Query, state: TaskState): AsyncGenerator<TaskInfo> {
-  for (let range: TaskRange = { state }; ; ) {
+  for (let range: TaskRange = { state }; ;) {
     const listed: Listed = await query('list', { ...range, limit: INDEX_TASKS });
     yield* tasksOf(query, listed);
     if (listed.sequences.length < INDEX_TASKS) return;
@@ -51,7 +51,7 @@ export async function* allTasks(query: Query, state: TaskState): AsyncGenerator<
 }
 
 async function* tasksOf(query: Query, { sequences, rest: { state }, page: first }: Listed): AsyncGenerator<TaskInfo> {
-  for (let from = 0; from < sequences.length; ) {
+  for (let from = 0; from < sequences.length;) {
     const page = from === 0 ? first : await query('page', { state, sequences: sequences.slice(from, from + PAGE_TASKS) });
     for (const record of page) if (record !== null) yield infoOf(record);
     from += page.length;

@@ -31,7 +31,7 @@ interface OrderTaker {
 /** @throws the signal's reason, or the error of a request. */
 export async function serveOrders(taker: OrderTaker, folder: string, options: CallOptions): Promise<never> {
   const { client } = taker;
-  for (let seen = new Set<string>(); ; ) {
+  for (let seen = new Set<string>(); ;) {
     const findNew = (watching: WatchOptions): Promise<string[] | false> =>
       client.getChildren(folder, watching).then(({ children }) => children.some((name) => !seen.has(name)) && children);
     const children = await untilFound(client, folder, findNew, options);

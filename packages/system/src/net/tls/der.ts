@@ -12,7 +12,7 @@ export interface Element {
 export function elements(bytes: Uint8Array | undefined): readonly Element[] {
   if (bytes === undefined) throw new RangeError('an element of DER is missing');
   const all: Element[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const short = bytes[at + 1] ?? 0;
     const count = short < 0x80 ? 0 : short & 0x7f;
     let length = count === 0 ? short : 0;

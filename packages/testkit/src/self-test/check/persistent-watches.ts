@@ -109,7 +109,7 @@ export class PersistentWatches {
 
 function withAncestors(path: string): string[] {
   const paths = [path];
-  for (let at = path; at !== '/'; ) {
+  for (let at = path; at !== '/';) {
     at = parentOf(at);
     paths.push(at);
   }

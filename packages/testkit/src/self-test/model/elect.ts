@@ -32,7 +32,7 @@ export function elect(draft: Draft, members: readonly Sid[]): boolean {
 }
 
 function discover(draft: Draft, members: readonly Sid[]): void {
-  for (let found = true; found; ) {
+  for (let found = true; found;) {
     found = false;
     for (const [index, { learner, leader, leaderOpen, learnerOpen, opened, toLeader, toLearner }] of draft.wires.entries()) {
       if (!members.includes(learner) || !members.includes(leader) || !leaderOpen || !learnerOpen) continue;

@@ -174,7 +174,7 @@ export function describeCall({ index, operation, file }: DiskCall): string {
 /** Runs deferred tasks, promises and timers until the condition holds or nothing is left to run. */
 async function runUntil(clock: VirtualClock, holds: () => boolean): Promise<void> {
   const deadline = clock.now() + TIMEOUT_MS;
-  for (let idlePolls = 0; idlePolls < IDLE_POLLS_MAX && !holds(); ) {
+  for (let idlePolls = 0; idlePolls < IDLE_POLLS_MAX && !holds();) {
     if (clock.step(idlePolls === 0 ? clock.now() : deadline)) {
       idlePolls = 0;
     } else {

@@ -21,7 +21,7 @@ function roomLimit({ bufferedBytesMax }: TransportSuiteWorld, trial: Trial): num
 /** Delays the clock's next tasks as a busy process does, so that a fast medium falls behind too. */
 function occupy(clock: Clock): void {
   const spin = (): void => {
-    for (const endMs = realClock.now() + 1; realClock.now() < endMs; );
+    for (const endMs = realClock.now() + 1; realClock.now() < endMs;);
   };
   for (let ms = 0; ms < BUSY_MS; ms++) clock.defer(spin);
 }

@@ -22,8 +22,7 @@ import { answerWaiters, removeWaiter } from './waiters.js';
 import { workerCommands } from './worker-commands.js';
 
 export type Sweep =
-  | { readonly action: 'retry'; readonly of: 'failed' }
-  | { readonly action: 'remove'; readonly of: Exclude<TaskState, 'running'> };
+  { readonly action: 'retry'; readonly of: 'failed' } | { readonly action: 'remove'; readonly of: Exclude<TaskState, 'running'> };
 
 export const queueMachine = defineMachine({
   name: 'queue',

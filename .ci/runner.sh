@@ -6,7 +6,6 @@ form=short
 size() { if [[ $form == short ]]; then echo "$1"; else echo "$2"; fi; }
 short() { if [[ $form == short ]]; then "$@"; fi; }
 full() { if [[ $form == full ]]; then "$@"; fi; }
-quickly() { if [[ $form == short ]]; then on_node 24 "$@"; else "$@"; fi; }
 check() { step npm run check "$1" -- "${@:2}"; }
 
 # Runs a command. Its output appears in one piece at its end, because other lanes print too.
@@ -67,21 +66,6 @@ await_all() {
   await_others
   renice -n "$(nice)" -g "${idle_lanes[@]}" >/dev/null 2>&1 || true
   wait
-}
-
-# Runs a command on a version of Node from the npm registry. `oldest` is that of `engines`.
-on_node() {
-  local version=$1 link=$work/node-$1
-  if [[ ! -e $link ]]; then
-    if [[ $version == oldest ]]; then version=$(node -p "require('./package.json').engines.node.replace('>=', '') + '.0'"); fi
-    step link_node "$version" "$link"
-  fi
-  if [[ -e $link ]]; then PATH=$link:$PATH "${@:2}"; fi
-}
-
-link_node() {
-  local folder
-  folder=$(npx -y -p "node@$1" node -p 'path.dirname(process.execPath)') && ln -sfn "$folder" "$2"
 }
 
 # Packs the package, unless this run has done so. Checks take it from QUORATE_TARBALL.

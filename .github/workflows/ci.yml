@@ -27,7 +27,7 @@ jobs:
     timeout-minutes: ${{ inputs.full && 360 || 120 }}
     container:
       # The peers are Debian's packages. Some checks make namespaces and mounts, and leave orphans.
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v5
@@ -49,7 +49,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run check explore -- --minutes 60
 
   tests:
@@ -66,6 +66,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: npm test
       - run: npm run test:long

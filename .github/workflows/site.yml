@@ -20,7 +20,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - id: pages
         uses: actions/configure-pages@v6
       - run: npm run docs -- --base "$BASE_PATH/"

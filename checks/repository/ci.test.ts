@@ -15,7 +15,7 @@ const stages = namesIn(script, /^stage_(\w+)\(\)/gm);
 
 test('--full runs every check', () => {
   const checks = namesIn(execFileSync(process.execPath, ['scripts/check.mjs'], { cwd: root, encoding: 'utf8' }), /^ {2}(\S+)/gm);
-  const run = namesIn(script, /^ {2}(?:full )?(?:with_namespaces |quickly )?check (\S+)/gm);
+  const run = namesIn(script, /^ {2}(?:full )?(?:with_namespaces )?check (\S+)/gm);
   // Two are tools for a person, and `mutants --all` runs `rules`. The seeds of CI are fixed.
   expect(checks.filter((name) => !run.includes(name))).toEqual(['changed', 'explore', 'rules', 'playground']);
 });

@@ -26,12 +26,11 @@ test.each(readdirSync(join(root, 'packages')))('npm test has tests of %s', (name
   expect(short).toContainEqual(expect.stringMatching(`^packages/${name}/`));
 });
 
-test.each(['npm test', 'npm run lint'])('both forms of CI call %s', (command) => {
-  expect(read('.ci/run')).toMatch(new RegExp(`^  (on_node oldest|quickly) step ${command}$`, 'm'));
+test.each(['npm test', 'npm run test:long', 'npm run lint'])('both forms of CI call %s', (command) => {
+  expect(read('.ci/run')).toMatch(new RegExp(`^  step ${command}$`, 'm'));
 });
 
-test('the short form of CI runs each project of test:long once, and the full form that command', () => {
-  const projectsIn = (text: string): string[] => [...text.matchAll(/--project=(\w+)/g)].map(([, name = '']) => name).sort();
-  expect(projectsIn(read('.ci/run'))).toEqual(projectsIn(JSON.parse(read('package.json')).scripts['test:long']));
-  expect(read('.ci/run')).toMatch(/^ {2}full on_node oldest step npm run test:long$/m);
+test('on the oldest Node, the short form of CI runs npm test, and the full form all tests', () => {
+  expect(read('.ci/run')).toMatch(/^ {2}short check platforms --node oldest --short$/m);
+  expect(read('.ci/run')).toMatch(/^ {2}full check platforms --node oldest$/m);
 });

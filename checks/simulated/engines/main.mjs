@@ -1,30 +1,31 @@
-// `npm run check engines` checks that the simulator's traces are the same on this Node and Node 24.
+// `npm run check engines` checks that the simulator's traces are the same on this Node and the oldest.
 //
-//     npm run check engines                                      seeds 1 to 3 of each level
-//     npm run check engines -- --seeds 60 --from 100 --node 22   other seeds, another Node
+//     npm run check engines                                          seeds 1 to 3 of each level
+//     npm run check engines -- --seeds 60 --from 100 --node newest   other seeds, another Node
 //
 // Exits with 1 if a trace differs.
 import { spawn } from 'node:child_process';
 import { parseArgs } from 'node:util';
+import { fetchNode } from '../../harness/node-versions.ts';
 
 const { values } = parseArgs({
   options: {
     seeds: { type: 'string', default: '3' },
     from: { type: 'string', default: '1' },
-    node: { type: 'string', default: '24' },
+    node: { type: 'string', default: 'oldest' },
   },
 });
 
-const other = ['npx', '-y', '-p', `node@${values.node}`, 'node'];
+const other = fetchNode(values.node);
 
 /**
  * Returns the simulator's trace hashes on an engine, one line per seed.
- * @param {string[]} engine the command that starts the engine
+ * @param {string} engine the path of a Node
  * @param {string} level
  */
 function hashes(engine, level) {
   const simulator = ['--import', './scripts/from-source.mjs', 'checks/simulated/sim/main.ts', '--hashes'];
-  return output([...engine, ...simulator, '--level', level, '--seeds', values.seeds, '--from', values.from]);
+  return output([engine, ...simulator, '--level', level, '--seeds', values.seeds, '--from', values.from]);
 }
 
 /**
@@ -33,7 +34,7 @@ function hashes(engine, level) {
  * @returns {Promise<string>}
  */
 function output([file = '', ...args]) {
-  const child = spawn(file, args, { stdio: ['ignore', 'pipe', 'inherit'], shell: process.platform === 'win32' });
+  const child = spawn(file, args, { stdio: ['ignore', 'pipe', 'inherit'] });
   let text = '';
   child.stdout.setEncoding('utf8').on('data', (chunk) => {
     text += chunk;
@@ -44,9 +45,9 @@ function output([file = '', ...args]) {
   });
 }
 
-const version = (await output([...other, '--version'])).trim();
+const version = (await output([other, '--version'])).trim();
 for (const level of ['zab', 'server']) {
-  const [here, there] = await Promise.all([hashes([process.execPath], level), hashes(other, level)]);
+  const [here, there] = await Promise.all([hashes(process.execPath, level), hashes(other, level)]);
   const lines = here.trim().split('\n');
   if (here !== there || lines.length !== Number(values.seeds)) {
     console.error(`Node ${process.version}:\n${here}\nNode ${version}:\n${there}\nThe traces differ.`);

@@ -18,7 +18,7 @@
  *     --peer NAME       zookeeper, etcd, a release or commit of Quorate, the path of another build
  *                       of our command, or twin: a second copy of this build, which shows the
  *                       noise. Default: zookeeper and twin
- *     --node 24         runs everything on this version of Node, fetched from the npm registry
+ *     --node 26         runs everything on this version of Node, fetched from the npm registry
  *     --znodes 1000000  the size of the part `million`
  *     --warmup-ms 10000 the least warm-up for a row. It goes on until the rate has stopped rising
  *     --warmup-factor 2 warms each side for twice as long as it has needed

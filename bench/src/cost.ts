@@ -3,7 +3,7 @@
  * One session sets 100 bytes, and waits for each reply. Needs Linux and strace.
  *
  *     --beside REV     a release or commit; the newest release by default. It may be repeated
- *     --node 24        runs everything on this version of Node, fetched from the npm registry
+ *     --node 26        runs everything on this version of Node, fetched from the npm registry
  *     --follower       writes through a follower, instead of the leader
  *     --details        also lists the system calls, and the functions that allocate
  *     --warmup 20000   the writes before the first count

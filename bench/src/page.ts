@@ -1,5 +1,5 @@
 /**
- * `npm run bench page` measures every figure of docs/reference/benchmarks.md, on Node 24. Names
+ * `npm run bench page` measures every figure of docs/reference/benchmarks.md, on Node 26. Names
  * after `--` choose some of its sections. Needs Linux, the git history, the npm registry, and the
  * Debian packages of `PEERS`.
  */
@@ -15,7 +15,7 @@ import { isOtherNode, runOnNode } from './compare/other-node.js';
 import { rounded } from './compare/table.js';
 import { measure } from './measure.js';
 
-const NODE = '24';
+const NODE = '26';
 
 /** Without one of these, a benchmark would leave out its peer, and the page would lack rows. */
 const PEERS = [

@@ -19,7 +19,7 @@ const NEXT = { next: '16', react: '19', 'react-dom': '19', tailwindcss: '4', '@t
 test.for([
   ["the manual's app for Next.js keeps one coordinator across saves", tryNext, NEXT],
   ["the manual's app for Vite keeps one coordinator across saves", tryVite, { vite: '8' }],
-  ['the fake timers of Jest and Vitest hang nothing', tryFakeTimers, { jest: '30', vitest: '4' }],
+  ['the fake timers of Jest and Vitest hang nothing', tryFakeTimers, { jest: '30', vitest: '5' }],
   ['paths of many lengths work on Node, Bun and Deno', tryPathLengths, { bun: '1', deno: '2' }],
   ['Deno runs file: with the permissions that the manual names', tryDeno, { deno: '2' }],
 ] as const)('%s', async ([, check, dependencies], { folder, tarball }) => {

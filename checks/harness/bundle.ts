@@ -57,7 +57,7 @@ export async function bundle(entry: URL, { folder, mutant, plugins = [] }: Bundl
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     conditions: ['@quorate/source'],
     // A mutant is meant to fail, so nobody reads its stack traces.
     sourcemap: mutant === undefined && 'linked',

@@ -10,9 +10,6 @@ import { publicSpecifiers } from '../../scripts/workspace.mjs';
 
 const root = join(import.meta.dirname, '../..');
 
-/** Node 20 has a WebSocket client only behind this flag. */
-const NODE = [process.execPath, '--experimental-websocket'];
-
 /** Writes the bundle of `entry` into the folder `out`, and returns the name of its main file. */
 type Bundler = (entry: string, out: string) => Promise<string>;
 
@@ -69,7 +66,7 @@ export async function tryBundler(folder: string, elsewhere: string, bundlerName:
   cpSync(join(root, 'packages/system/test/java-key-stores'), join(out, 'stores'), { recursive: true });
   const unbundled = "import { traceHashes } from './use-entries.mjs'; console.log(traceHashes(await import('quorate/testkit')));";
   const hashes = await run(source, process.execPath, '--input-type=module', '--eval', unbundled);
-  assert.match(await run(out, ...NODE, await bundler(program, out)), new RegExp(`${hashes}all parts work\n$`));
+  assert.match(await run(out, process.execPath, await bundler(program, out)), new RegExp(`${hashes}all parts work\n$`));
 }
 
 /** Tries only the stores, because webpack takes a minute to minify every entry point. */

@@ -1,26 +1,19 @@
 /** Restarts servers whose application writes to SQLite. Each payload must count exactly once. */
 import assert from 'node:assert/strict';
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { DatabaseSync } from 'node:sqlite';
 import { VirtualClock } from 'quorate/ports';
 import { type Application, MemoryNetwork, MemoryStorage, Replica, type Zxid } from 'quorate/zab';
-
-/** The part of node:sqlite that is used here. The types of Node 20 lack that module. */
-interface Database {
-  exec(sql: string): void;
-  prepare(sql: string): { get(): { points: number; zxid: number } };
-  close(): void;
-}
 
 interface Server {
   readonly sid: number;
   readonly file: string;
   readonly storage: MemoryStorage;
-  readonly db: Database;
+  readonly db: DatabaseSync;
   readonly replica: Replica;
 }
 
-const { DatabaseSync } = process.getBuiltinModule('node:sqlite') as unknown as { DatabaseSync: new (file: string) => Database };
-const { scoresIn }: { scoresIn: (db: Database) => Application } = await import(String(process.argv[2]));
+const { scoresIn }: { scoresIn: (db: DatabaseSync) => Application } = await import(String(process.argv[2]));
 const folder = mkdtempSync('scores-');
 const clock = new VirtualClock();
 const network = new MemoryNetwork({ clock });
@@ -59,7 +52,7 @@ function write(count: number): void {
   clock.advance(1_000);
 }
 
-const pointsIn = (db: Database) => db.prepare('SELECT points FROM scores').get().points;
+const pointsIn = (db: DatabaseSync) => db.prepare('SELECT points FROM scores').get()?.['points'];
 
 /** Each fault leaves its server stopped. */
 const FAULTS: Record<string, (server: Server) => void> = {
@@ -101,7 +94,7 @@ const db = new DatabaseSync(':memory:');
 const application = scoresIn(db);
 const ann = Buffer.from('ann');
 application.restore([...scoresIn(ahead).snapshot()], 1 as Zxid);
-const { zxid } = ahead.prepare('SELECT zxid FROM applied').get();
+const zxid = Number(ahead.prepare('SELECT zxid FROM applied').get()?.['zxid']);
 application.deliver({ zxid: (zxid - 2) as Zxid, payloads: [ann] });
 application.deliver({ zxid: (zxid - 1) as Zxid, payloads: [ann, ann, ann] });
 assert.equal(pointsIn(db), proposed + 1, 'after a snapshot from within a replay, only the new part of a run counts');

@@ -4,13 +4,10 @@ import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../../scripts/run.ts';
 import { codeBlocks } from './code-blocks.ts';
-import { install } from './project.ts';
 
-export async function tryDatabase(project: string, work: string): Promise<void> {
+export async function tryDatabase(project: string): Promise<void> {
   const block = (await codeBlocks()).find(({ file }) => file === 'scores.mjs') ?? assert.fail('the manual has no scores.mjs');
   writeFileSync(join(project, block.file), block.code);
   copyFileSync(join(import.meta.dirname, 'database-faults.ts'), join(project, 'database-faults.mts'));
-  // The page names this version, the first that has node:sqlite without a flag.
-  const engine = await install(join(work, 'sqlite'), { node: '22.13' });
-  await run(project, join(engine, 'node_modules/node/bin/node'), '--experimental-strip-types', 'database-faults.mts', `./${block.file}`);
+  await run(project, process.execPath, 'database-faults.mts', `./${block.file}`);
 }

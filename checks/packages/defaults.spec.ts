@@ -5,7 +5,7 @@ import { once, projectWith, WORK } from './installed.ts';
 import { tryThreadedRunner } from './threaded-runners.ts';
 import { tryWatcher } from './watchers.ts';
 
-const tools = once(() => projectWith('defaults', { ava: '6', nodemon: '3', vitest: '4', webpack: '5' }));
+const tools = once(() => projectWith('defaults', { ava: '6', nodemon: '3', vitest: '5', webpack: '5' }));
 
 // The bundler blocks this process, so nothing runs beside it.
 test("stores work in a bundle of webpack's production mode", async () => tryStoresInWebpack(await tools(), WORK));

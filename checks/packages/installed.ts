@@ -19,7 +19,7 @@ export const tarballs = once(async () => {
 
 /** A project with the packages that pages and examples import. */
 export const project = once(() =>
-  projectWith('project', { ...SERVICE_DEPENDENCIES, '@opentelemetry/api': '1', 'fast-check': '4', 'node-cron': '4', vitest: '4' }),
+  projectWith('project', { ...SERVICE_DEPENDENCIES, '@opentelemetry/api': '1', 'fast-check': '5', 'node-cron': '4', vitest: '5' }),
 );
 
 /** Returns the folder of a new project with the tarball. */

@@ -45,7 +45,7 @@ function isProvenByRunning(block: Block): boolean {
 export async function runBlock(folder: string, { page, line, file, code, shown }: Block): Promise<void> {
   const path = join(folder, page, file);
   const program = `${path}.test.${path.endsWith('.cjs') ? 'cjs' : 'mjs'}`;
-  writeFileSync(program, transformSync(code, { loader: 'ts', target: 'node20' }).code);
+  writeFileSync(program, transformSync(code, { loader: 'ts', target: 'node26' }).code);
   const command = code.includes("from 'vitest'") ? VITEST : [process.execPath, '--throw-deprecation'];
   const { status, text } = await runExample(dirname(path), [...command, program], TIMEOUT_MS);
   assert(status === 0, `${page}:${line} ended with status ${status}:\n${text}`);

@@ -47,7 +47,7 @@ const QUEUE_LENGTH = 511;
 export function testRuntime(name: keyof typeof RUNTIMES, version: string): void {
   const { from, executable, args } = RUNTIMES[name];
   const installed = once(async () => {
-    const project = await projectWith(`${from}-${version}`, { [from]: version, 'fast-check': '4' });
+    const project = await projectWith(`${from}-${version}`, { [from]: version, 'fast-check': '5' });
     // If npm has run no script of Deno's package, this puts the executable in place.
     await run(project, 'npx', '--no-install', from, '--version');
     return { project, runtime: [join(project, 'node_modules', from, executable), ...args] };

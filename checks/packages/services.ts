@@ -14,7 +14,7 @@ export const SERVICE_DEPENDENCIES = {
   '@nestjs/common': '12',
   '@nestjs/core': '12',
   '@nestjs/platform-express': '12',
-  '@types/node': '20',
+  '@types/node': '26',
   fastify: '5',
   zod: '4',
 };

@@ -55,7 +55,7 @@ describe.concurrent('the tarball', () => {
   test('has a presence service in which a silent user goes offline', async () => {
     expect(await run(folder, process.execPath, 'node_modules/quorate/examples/presence/demo.mjs')).toMatch(/silent\n.*online: ann\n$/);
   });
-  test('has an application that applies each payload to SQLite once', () => tryDatabase(folder, WORK));
+  test('has an application that applies each payload to SQLite once', () => tryDatabase(folder));
   test("runs on a network of one's own, and loses no write there", async () => {
     await tryOwnNetwork(folder);
     await loadOwnNetwork(folder, 'NATS', { kills: 2, writesMin: 0 });

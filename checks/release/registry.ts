@@ -8,8 +8,7 @@ import { until } from '../harness/until.ts';
 import { install } from '../packages/project.ts';
 import { demandSecondFactor } from './second-factor.ts';
 
-/** The last version that runs on Node 20. */
-const VERDACCIO = '6.8.0';
+const VERDACCIO = '6.10.4';
 
 export interface Registry {
   readonly url: string;

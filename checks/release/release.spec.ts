@@ -123,7 +123,7 @@ describe('npm install quorate', () => {
   let project: string;
   beforeAll(async () => {
     project = await projectAfter(installCommandOf('README.md'));
-    await type(project, 'npm install fast-check@4');
+    await type(project, 'npm install fast-check');
   });
 
   test('has the subpaths, the command and the README of the tarball', () => {

@@ -1,12 +1,12 @@
 # A server of an ensemble. From the root of the repository:
 #   docker build --file examples/deploy/Dockerfile --tag quorate .
-FROM node:22-slim AS build
+FROM node:26-slim AS build
 WORKDIR /src
 COPY . .
 RUN npm pack --pack-destination /tmp && \
     npm install --global --prefix /opt/quorate --omit dev /tmp/quorate-*.tgz
 
-FROM node:22-slim
+FROM node:26-slim
 # The names and defaults of the official image of ZooKeeper.
 ENV PATH=/opt/quorate/bin:$PATH \
     NODE_ENV=production \

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { whole } from '../../../checks/harness/command-line.ts';
 
 export function isOtherNode(version: string | undefined): version is string {
-  return version !== undefined && Number.parseInt(process.versions.node, 10) !== whole('node', version, 20);
+  return version !== undefined && Number.parseInt(process.versions.node, 10) !== whole('node', version, 26);
 }
 
 /** Runs this bundle again on a version of Node from the npm registry. Returns true on success. */

@@ -16,15 +16,13 @@ interface Manager {
   readonly from: string;
   /** Its executable, within that package. */
   readonly bin: string;
-  /** True if it does not start on Node 20. */
-  readonly needsNode24?: boolean;
   /** The command that runs a program in its projects; `node` by default. */
   readonly node?: string;
 }
 
 const MANAGERS: Readonly<Record<string, Manager>> = {
   'npm 11': { from: 'npm@11', bin: 'bin/npm-cli.js' },
-  'npm 12': { from: 'npm@12', bin: 'bin/npm-cli.js', needsNode24: true },
+  'npm 12': { from: 'npm@12', bin: 'bin/npm-cli.js' },
   'pnpm 10': { from: 'pnpm@10', bin: 'bin/pnpm.cjs' },
   'pnpm 12': { from: 'pnpm@12', bin: 'pnpm' },
   'Yarn 1': { from: 'yarn@1', bin: 'bin/yarn.js' },
@@ -68,17 +66,16 @@ function documentedLines(): readonly Line[] {
 
 const installManagers = once(() => {
   const managers = Object.entries(MANAGERS).map(([name, { from }]) => [aliasOf(name), `npm:${from}`]);
-  return install(join(WORK, 'managers'), { ...Object.fromEntries(managers), node: '24' });
+  return install(join(WORK, 'managers'), Object.fromEntries(managers));
 });
 
 for (const [index, { manager, source, command }] of documentedLines().entries())
   test.concurrent(`${manager} installs from ${source}`, async () => {
     const tools = await installManagers();
-    const { bin, needsNode24, node = 'node' } = managerOf(manager);
+    const { bin, node = 'node' } = managerOf(manager);
     const [project, path] = [join(WORK, `project-${index}`), join(WORK, `path-${index}`)];
     for (const folder of [project, path]) mkdirSync(folder);
     symlinkSync(join(tools, 'node_modules', aliasOf(manager), bin), join(path, command.split(' ')[0] as string));
-    if (needsNode24) symlinkSync(join(tools, 'node_modules/node/bin/node'), join(path, 'node'));
     if (source === 'a tarball') cpSync(await tarball(), join(project, 'quorate.tgz'));
     writeFileSync(join(project, 'package.json'), '{ "name": "project", "private": true }');
     writeFileSync(join(project, 'main.mjs'), PROGRAM);

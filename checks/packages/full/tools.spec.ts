@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { describe, test } from 'vitest';
 import { lintTarball } from '../../../scripts/lint-tarball.ts';
+import { fetchNode } from '../../harness/node-versions.ts';
 import { BUNDLERS, tryBundler, tryEngine } from '../bundlers.ts';
 import { once, projectWith, tarball, WORK } from '../installed.ts';
 import { tryWithKoffi } from '../kerberos.ts';
@@ -14,7 +15,7 @@ import { tryNode10Types } from '../types.ts';
 const jest = (version: string) => ({ jest: version, 'jest-environment-jsdom': version });
 const tools = once(() => projectWith('tools', { ...jest('30'), 'fast-check': '4', bun: '1', koffi: '3', vitest: '4', webpack: '5' }));
 const oldJest = once(() => projectWith('old-jest', jest('29')));
-const engines = once(() => install(join(WORK, 'engines'), { node22: 'npm:node@22', node24: 'npm:node@24', deno: '2' }));
+const engines = once(() => install(join(WORK, 'engines'), { deno: '2' }));
 
 test('publint and attw find no fault with the tarball', async () => lintTarball(await tarball()));
 
@@ -32,8 +33,8 @@ describe.concurrent('the tarball', () => {
   });
 });
 
-test.each(['node22', 'node24'])('the README runs on %s', async (name) => {
-  const runtime = strictNode(join(await engines(), 'node_modules', name, 'bin/node'));
+test.each(['oldest', 'newest'])('the README runs on the %s Node', async (name) => {
+  const runtime = strictNode(fetchNode(name));
   for (const format of ['mjs', 'cjs'] as const) await tryReadme(await tools(), { format, runtime });
 });
 

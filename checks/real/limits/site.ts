@@ -22,10 +22,10 @@ export interface Start {
   readonly release?: string | undefined;
 }
 
-/** Returns the sizes that Node 20 chooses by itself in a container. */
+/** Returns the sizes that Node 26 chooses by itself in a container. */
 export function inContainer(containerMib: number): Start {
   const heapMib = Math.max(256, containerMib / 2);
-  return { containerMib, heapMib, semiSpaceMib: heapMib > 256 ? Math.ceil(heapMib / 128) : 1 };
+  return { containerMib, heapMib, semiSpaceMib: Math.ceil(containerMib / 128) };
 }
 
 interface SiteOptions {

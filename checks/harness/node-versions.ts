@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { runTool } from '../../scripts/run-tool.mjs';
 
-/** Returns the path of a Node. Besides a version, `name` may be `newest`, or `oldest` for that of `engines`. */
+/** Returns the path of a Node. `name` is a version, `newest`, or `oldest` for that of `engines`. */
 export function fetchNode(name: string): string {
   const version = { oldest: oldestVersion(), newest: 'latest' }[name] ?? name;
   return runTool('.', 'npx', ['-y', '-p', `node@${version}`, 'node', '-p', 'process.execPath']).trim();

@@ -1,4 +1,4 @@
-// `npm run check engines` checks that the simulator's traces are the same on this Node and the oldest.
+// `npm run check engines` checks that a seed has the same trace on this Node and on the oldest.
 //
 //     npm run check engines                                          seeds 1 to 3 of each level
 //     npm run check engines -- --seeds 60 --from 100 --node newest   other seeds, another Node

@@ -25,7 +25,7 @@ const IDLE_WARMUP_FACTOR = 3;
 /** The work of each busy member. A cycle is a lock, a permit and a task. */
 const WORK = { cycles: 15_000, callers: 50 };
 
-/** The flag that keeps the young generation of each thread small, whatever memory the computer has. */
+/** The flag that keeps the young generation of each thread small, also on a large computer. */
 const SMALL_YOUNG_GENERATION = '--max-semi-space-size=16';
 
 const MB = 1e6;

@@ -2,7 +2,6 @@
 import { inspect } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { SIGNALS } from '../../harness/command-line.ts';
-import { sweepingStorages } from '../../harness/dead-storages.ts';
 import { serve } from '../../harness/remote.ts';
 import { turn } from '../recipes/turn.ts';
 import type { Campaign, Failure, Listed } from './campaign.ts';
@@ -37,7 +36,6 @@ export function serveCampaigns(campaigns: readonly Campaign[], seedMsMax = SEED_
 }
 
 async function faultOf(campaign: Campaign, seed: number): Promise<string | undefined> {
-  using _ = sweepingStorages();
   try {
     const verdict = await campaign.play(seed);
     // An unhandled rejection must end the process during its own seed.

@@ -5,7 +5,6 @@ import { oneIn, pick, randomBelow } from '@quorate/ports/internal';
 import { OpCode } from '@quorate/protocol';
 import type { Violation } from '@quorate/testkit';
 import { DAY_MS, HOUR_MS, MINUTE_MS, nextChange, ZONES } from '../../harness/cron-oracle.ts';
-import { sweepingStorages } from '../../harness/dead-storages.ts';
 import { EXPIRY_MS, Violated, World } from '../../harness/leaping-world.ts';
 import { Chronicle, iso } from './chronicle.ts';
 import { Instance } from './instance.ts';
@@ -31,7 +30,6 @@ export interface Outcome {
 
 /** @param hasOptions if true, jobs also have intervals, single times, retries and orders. */
 export async function live(seed: number, { hasOptions = false } = {}): Promise<Outcome> {
-  using _ = sweepingStorages();
   await using world = new World(seed);
   const chronicle = new Chronicle(() => world.nowMs);
   try {

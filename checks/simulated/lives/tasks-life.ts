@@ -5,7 +5,6 @@ import { pause } from '@quorate/recipes/internal';
 import { openCoordinator } from '@quorate/service';
 import type { Violation } from '@quorate/testkit';
 import { DAY_MS, MINUTE_MS } from '../../harness/cron-oracle.ts';
-import { sweepingStorages } from '../../harness/dead-storages.ts';
 import { EXPIRY_MS, SESSION_MS, Violated, World } from '../../harness/leaping-world.ts';
 import { Process } from '../../harness/virtual-process.ts';
 import { Book, type Host, type Poison, type Trouble } from '../coordinator-faults/tasks/book.ts';
@@ -36,7 +35,6 @@ export interface TasksOutcome {
 }
 
 export async function liveWithTasks(seed: number): Promise<TasksOutcome> {
-  using _ = sweepingStorages();
   await using world = new World(seed);
   const events: string[] = [];
   const note = (text: string): void => void events.push(`${world.nowMs} ${text}`);

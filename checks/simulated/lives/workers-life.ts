@@ -5,7 +5,6 @@ import { OpCode } from '@quorate/protocol';
 import { type Coordinator, openCoordinator, type Queue } from '@quorate/service';
 import type { Violation } from '@quorate/testkit';
 import { MINUTE_MS } from '../../harness/cron-oracle.ts';
-import { sweepingStorages } from '../../harness/dead-storages.ts';
 import { EXPIRY_MS, SESSION_MS, Violated, World } from '../../harness/leaping-world.ts';
 import { Process } from '../../harness/virtual-process.ts';
 
@@ -38,7 +37,6 @@ interface Counts {
 }
 
 export async function liveWithWorkers(seed: number): Promise<{ violation?: Violation; counts: Counts; events: readonly string[] }> {
-  using _ = sweepingStorages();
   await using world = new World(seed);
   const life = new Life(world);
   const { counts, events } = life;

@@ -1,7 +1,6 @@
 /** The child process of one side. It plays the campaigns that its own sources have. */
 import { Worker } from 'node:worker_threads';
 import { realRandom, SeededRandom } from '@quorate/ports';
-import { sweepingStorages } from '../../harness/dead-storages.ts';
 import { serve } from '../../harness/remote.ts';
 import { CAMPAIGNS } from '../explore/campaigns.ts';
 import { beginRecording } from './probes.ts';
@@ -22,7 +21,6 @@ watchdog.unref();
 async function record(name: string, seed: number, focus: number | undefined): Promise<Recorded> {
   const campaign = [...CAMPAIGNS, RANDOM_INPUTS].find((each) => each.name === name);
   if (campaign === undefined) throw new RangeError('it has no such campaign; choose others with --only');
-  using _ = sweepingStorages();
   watchdog.postMessage(`${name}, seed ${seed}`);
   // Some campaigns leave the passwords of sessions to chance.
   const random = new SeededRandom(seed);

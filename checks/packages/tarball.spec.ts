@@ -23,7 +23,7 @@ prepare(async () => {
 });
 
 // The compiler blocks this process, so nothing runs beside it.
-test('every export has its type, in ES modules and in CommonJS', () => checkDeclarations(folder));
+test('every export has its type, in ES modules and in CommonJS', () => checkDeclarations(folder, 'Node20'));
 test("the manual's code blocks have the right types", () => checkManualTypes(folder));
 
 describe.concurrent('the tarball', () => {

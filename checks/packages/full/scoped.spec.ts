@@ -22,10 +22,11 @@ prepare(async () => {
   const packed = await tarballs();
   const ours = names.map((name) => [name, `file:${packed}/${name.replace('@quorate/', 'quorate-')}-${versionOf(ROOT)}.tgz`]);
   const compilers = { typescript5: 'npm:typescript@5', typescript6: 'npm:typescript@6', typescript7: 'npm:typescript@7' };
+  // The older settings of the compiler need fast-check 4, which also has CommonJS.
   await install(project, { ...Object.fromEntries(ours), ...compilers, '@types/node': '26', 'fast-check': '4', zod: '4' });
 });
 
-test('every export of quorate has its type', () => checkDeclarations(project));
+test('every export of quorate has its type', () => checkDeclarations(project, 'Node16'));
 
 describe.concurrent('all packages together', () => {
   test('have one version, their licences and no dead link', async () => {

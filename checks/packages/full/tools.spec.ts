@@ -13,7 +13,7 @@ import { RUNNERS, trySuites } from '../suites.ts';
 import { tryNode10Types } from '../types.ts';
 
 const jest = (version: string) => ({ jest: version, 'jest-environment-jsdom': version });
-const tools = once(() => projectWith('tools', { ...jest('30'), 'fast-check': '4', bun: '1', koffi: '3', vitest: '4', webpack: '5' }));
+const tools = once(() => projectWith('tools', { ...jest('30'), 'fast-check': '4', bun: '1', koffi: '3', vitest: '5', webpack: '5' }));
 const oldJest = once(() => projectWith('old-jest', jest('29')));
 const engines = once(() => install(join(WORK, 'engines'), { deno: '2' }));
 

@@ -68,6 +68,7 @@ export async function tryTypes(folder: string, compiler: string, major: number):
 /** Checks that `quorate` has types under node10, which ignores `exports`. */
 export async function tryNode10Types(folder: string): Promise<void> {
   writeFileSync(join(folder, 'node10.ts'), `${PROGRAM}export { Client } from 'quorate/client';\n`);
-  const settings = '--strict --skipDefaultLibCheck --noEmit --target es2022 --module commonjs --moduleResolution node10'.split(' ');
+  const old = '--module commonjs --moduleResolution node10 --ignoreDeprecations 6.0';
+  const settings = `--strict --skipDefaultLibCheck --noEmit --target es2022 ${old}`.split(' ');
   await run(folder, process.execPath, join(ROOT, 'node_modules/typescript/bin/tsc'), ...settings, '--typeRoots', 'none', 'node10.ts');
 }

@@ -137,8 +137,8 @@ test.each(['', '..', 'a/b', '\ud800', 'a'.repeat(101)])('bad name %# is refused,
   world.expectOnline({});
 });
 
-test('under crashes, partitions and restarts, only silent users go offline', () => {
-  fc.assert(fc.property(fc.noShrink(fc.nat()), runUnderFaults), { numRuns: 12 });
+test('under crashes, partitions and restarts, only silent users go offline', async () => {
+  await fc.assert(fc.property(fc.noShrink(fc.nat()), runUnderFaults), { numRuns: 12 });
 });
 
 function runUnderFaults(seed: number): void {

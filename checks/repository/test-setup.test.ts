@@ -29,10 +29,13 @@ const vitest = (folder: string, config?: string) =>
 
 /** A test that reports its own seed, and that of a module which Node may load natively. */
 const SEEDS = `import { seed } from './seed.ts';
-test('seeds', ({ task }) => {
-  throw new Error(task.file.name + ' has ' + fc.check(fc.property(fc.nat(), () => true)).seed + ' and ' + seed + '.');
+test('seeds', async ({ task }) => {
+  let own;
+  await fc.assert(fc.property(fc.nat(), () => true), { plugins: [() => ({ onAllRunsComplete: (run) => void (own = run.seed) })] });
+  throw new Error(task.file.name + ' has ' + own + ' and ' + seed + '.');
 });`;
-const SEED = 'export const { seed } = fc.check(fc.property(fc.nat(), () => true));';
+const SEED = `export let seed;
+await fc.assert(fc.property(fc.nat(), () => true), { plugins: [() => ({ onAllRunsComplete: (run) => void (seed = run.seed) })] });`;
 
 test('the seed of explore reaches each kind of test, and a failure names its command', async ({ folder }) => {
   const files = ['packages/tree/test/short.test.ts', 'packages/tree/test/memory.test.ts', 'checks/long.test.ts'];

@@ -68,7 +68,7 @@ export async function differential(options: DifferentialOptions): Promise<Result
   };
   const mixed = fc.oneof({ weight: 7, arbitrary: histories(stepsMax) }, { weight: 1, arbitrary: quotaHistories(stepsMax) });
   const arbitrary = new Set(theirs).size === 1 ? mixed : mixed.map((steps) => steps.filter((step) => !isForOneServer(step)));
-  const property = fc.asyncProperty(arbitrary, async (steps) => {
+  const property = fc.property(arbitrary, async (steps) => {
     if (outcome !== undefined && shrinks++ >= shrinksMax) return true;
     if (broken !== undefined) return true;
     const result = await run(steps).catch((error: unknown) => {
@@ -79,7 +79,7 @@ export async function differential(options: DifferentialOptions): Promise<Result
     if (outcome === undefined) onHistory?.(tally);
     return result?.differs !== true;
   });
-  const details = await fc.check(property, { numRuns: runs, ...(seed !== undefined && { seed }), ...(path !== undefined && { path }) });
+  const details = await detailsOf(property, { numRuns: runs, ...(seed !== undefined && { seed }), ...(path !== undefined && { path }) });
   const { counterexample, counterexamplePath } = details;
   if (counterexample !== null && outcome !== undefined) {
     const [steps] = counterexample;
@@ -87,4 +87,12 @@ export async function differential(options: DifferentialOptions): Promise<Result
   }
   if (broken !== undefined) throw broken;
   return { seed: details.seed, tally, found: undefined };
+}
+
+/** Returns the result of a property. Without the default plugins, a failure does not throw. */
+async function detailsOf<T>(property: fc.Property<T>, parameters: fc.Parameters<T>): Promise<fc.RunDetails<T>> {
+  const results: fc.RunDetails<T>[] = [];
+  const keep: fc.Plugin<T> = () => ({ onAllRunsComplete: (details) => void results.push(details) });
+  await fc.assert(property, { ...parameters, noDefaultPlugins: true, plugins: [keep] });
+  return results[0] as fc.RunDetails<T>;
 }

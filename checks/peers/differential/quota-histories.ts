@@ -7,7 +7,8 @@
  * - A multi has one change, because Apache checks each against the usage before the multi.
  */
 import { CreateMode, OPEN_ACL_UNSAFE, OpCode, type Request } from '@quorate/protocol';
-import fc, { type Arbitrary } from 'fast-check';
+import type { Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { SLOTS, type Step } from './history.ts';
 
 const text = (content: string): Uint8Array => new TextEncoder().encode(content);

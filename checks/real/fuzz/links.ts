@@ -16,11 +16,12 @@ const REQUESTS_MAX = 4;
 const MEMORY_BYTES = 1024 * 1024;
 
 /** @param seed selects the corpus. */
-export function linkTargets(seed: number): readonly FuzzTarget[] {
+export async function linkTargets(seed: number): Promise<readonly FuzzTarget[]> {
   const connection = fc.tuple(client.connectRequest, fc.array(client.requestMessage, { maxLength: REQUESTS_MAX }));
-  const corpus = fc
-    .sample(connection, { seed, numRuns: CONNECTIONS })
-    .map(([handshake, requests]) => new Uint8Array(Buffer.concat([handshake, ...requests].map((message) => encodeClientMessage(message)))));
+  const drawn = await fc.sample(connection, { seed, numRuns: CONNECTIONS });
+  const corpus = drawn.map(
+    ([handshake, requests]) => new Uint8Array(Buffer.concat([handshake, ...requests].map((message) => encodeClientMessage(message)))),
+  );
   return [
     {
       name: 'client: a connection from its first byte',

@@ -39,7 +39,7 @@ setFlagsFromString('--no-concurrent-array-buffer-sweeping');
 
 /** Gives every reader its share of the inputs. Returns true if there was no fault. */
 export async function tryReaders(inputs: number, seed: number, only = ''): Promise<boolean> {
-  const targets = fuzzTargets(seed).filter(({ name }) => name.includes(only));
+  const targets = (await fuzzTargets(seed)).filter(({ name }) => name.includes(only));
   const grown = growths().filter(({ name }) => name.includes(only));
   if (targets.length + grown.length === 0) throw new RangeError(`--only ${only} names no target`);
   const random = new SeededRandom(seed);
@@ -69,7 +69,7 @@ export async function tryReaders(inputs: number, seed: number, only = ''): Promi
 /** Gives each reader this many random mutations. Returns the first fault. */
 export async function faultOfMutations(count: number, seed: number): Promise<string | undefined> {
   const random = new SeededRandom(seed);
-  for (const target of fuzzTargets(seed)) {
+  for (const target of await fuzzTargets(seed)) {
     const tally = newTally(target);
     await warmUp(target);
     for (const input of mutationsOf(target, count * (target.share ?? 1), random)) {

@@ -23,25 +23,23 @@ class Walk extends BareMachine<QueueState> {
     if (this.machine.version === 2) checkQueue(this.state);
   }
 
-  wander(steps: number, seed: number): void {
+  async wander(steps: number, seed: number): Promise<void> {
     const known = Object.entries(QUEUE_COMMANDS).filter(([name]) => name in Object(this.machine.commands));
-    const drawn = fc.sample(fc.tuple(fc.constantFrom(...known), fc.constantFrom(0, 0, 20, 500), fc.nat()), {
-      seed,
-      numRuns: steps,
-      unbiased: true,
-    });
+    const step = fc.tuple(fc.constantFrom(...known), fc.constantFrom(0, 0, 20, 500), fc.nat());
+    const drawn = await fc.sample(fc.noBias(step), { seed, numRuns: steps });
     for (const [[name, given], ms, next] of drawn) {
       this.pass(ms);
-      for (const args of argumentsOf(() => (typeof given === 'function' ? given(this.state) : given), next)) this.apply(name, args);
+      for (const args of await argumentsOf(() => (typeof given === 'function' ? given(this.state) : given), next)) this.apply(name, args);
     }
   }
 
   /** Lets one sound worker do all that is left, and then lets all timers fire. */
-  drain(): void {
+  async drain(): Promise<void> {
     const { state } = this;
     const member = 'last';
     for (const name of state.members.keys()) this.apply('leave', { member: name, isOrderly: true });
-    this.apply('join', { ...fc.sample(QUEUE_COMMANDS.join, { seed: this.now, numRuns: 1 })[0], member, onFailedSinceMs: 0 });
+    const [joining] = await fc.sample(QUEUE_COMMANDS.join, { seed: this.now, numRuns: 1 });
+    this.apply('join', { ...joining, member, onFailedSinceMs: 0 });
     this.apply('pause', false);
     this.apply('sweep', { action: 'retry', of: 'failed' });
     this.apply('claim', { member, sequences: [...state.rejected.keys()] });
@@ -55,9 +53,9 @@ class Walk extends BareMachine<QueueState> {
 }
 
 /** Returns one argument, or none if the state allows none. */
-function argumentsOf(generator: () => fc.Arbitrary<unknown>, seed: number): unknown[] {
+async function argumentsOf(generator: () => fc.Arbitrary<unknown>, seed: number): Promise<unknown[]> {
   try {
-    return fc.sample(generator(), { seed, numRuns: 1, unbiased: true });
+    return await fc.sample(fc.noBias(generator()), { seed, numRuns: 1 });
   } catch (error) {
     expect(String(error)).toContain('constantFrom');
     return [];
@@ -70,18 +68,18 @@ function withTasksOfVersion2(old: QueueV1): QueueState {
   return { ...emptyQueue(), ...Object.fromEntries(tasks) };
 }
 
-test('a queue shows the same tasks after its migration, keeps its rules, and in the end holds nothing', () => {
+test('a queue shows the same tasks after its migration, keeps its rules, and in the end holds nothing', async () => {
   const tasksOf = (queue: QueueState) => TASK_STATES.map((state) => queries.list(queue, { state, limit: 99 }).page);
   const restOf = (queue: QueueState) => Object.entries(queue).filter(([name]) => !LASTING.test(name));
-  const property = fc.property(fc.nat(), (seed) => {
+  const property = fc.property(fc.nat(), async (seed) => {
     const walk = new Walk(queueMachine.previous as Machine);
-    walk.wander(60, seed);
+    await walk.wander(60, seed);
     const before = tasksOf(withTasksOfVersion2(walk.state as never));
     walk.upgrade(queueMachine);
     expect(tasksOf(walk.state)).toEqual(before);
-    walk.wander(300, seed + 1);
-    walk.drain();
+    await walk.wander(300, seed + 1);
+    await walk.drain();
     expect([restOf(walk.state), walk.timers]).toEqual([restOf(emptyQueue()), []]);
   });
-  fc.assert(property, { numRuns: WALKS, endOnFailure: true });
+  await fc.assert(property, { numRuns: WALKS, endOnFailure: true });
 });

@@ -213,8 +213,8 @@ function storage(part: PartName): Campaign {
 }
 
 /** Plays the first schedule that `underFaults` draws from a seed, without shrinking. */
-function playSchedule(schedules: fc.Arbitrary<FaultSchedule>, seed: number, options: FaultOptions): Promise<Verdict> {
-  const [schedule = []] = fc.sample(fc.noBias(schedules), { seed, numRuns: 1 });
+async function playSchedule(schedules: fc.Arbitrary<FaultSchedule>, seed: number, options: FaultOptions): Promise<Verdict> {
+  const [schedule = []] = await fc.sample(fc.noBias(schedules), { seed, numRuns: 1 });
   return replay(schedule, options).then(
     () => undefined,
     (error: unknown) => asViolation(error).run.violation,

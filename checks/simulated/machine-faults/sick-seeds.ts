@@ -29,7 +29,7 @@ const sickness = fc.record({
 });
 
 export async function runSickSeed(through: Place, seed: number): Promise<Outcome> {
-  const [drawn] = fc.sample(fc.noBias(sickness), { numRuns: 1, seed });
+  const [drawn] = await fc.sample(fc.noBias(sickness), { numRuns: 1, seed });
   const { crash, delayMs, ...stall } = drawn as NonNullable<typeof drawn>;
   const schedule: Fault[] = [{ type: 'stallDisk', ...stall, ...(delayMs !== undefined && { delayMs }) }];
   if (crash !== null) schedule.push({ type: 'crash', ...crash });

@@ -249,9 +249,9 @@ describe('a client with a login', () => {
     expect(states).toEqual(['CONNECTED_READ_ONLY', 'CONNECTING', 'CONNECTED']);
   });
 
-  test('sends no call on a connection without a finished login, whatever happens', () => {
+  test('sends no call on a connection without a finished login, whatever happens', async () => {
     const events = ['handshake', 'handshake', 'more', 'more', 'reply', 'done', 'outage', 'cut', 'call', 'time', 'stray'] as const;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...events), { minLength: 20, maxLength: 60 }), (script) => {
         const { clock, ensemble, sasl, options, reply } = setUp();
         const client = new Client(options);

@@ -41,7 +41,7 @@ describe('DIGEST-MD5', () => {
   it('admits any name with its password', async () => {
     const text = fc.oneof(fc.string(), unicodeText(), fc.constantFrom('a"b\\', 'é', '__proto__', 'a,b=c'));
     await fc.assert(
-      fc.asyncProperty(text, text, async (username, password) => {
+      fc.property(text, text, async (username, password) => {
         const acceptor = digestMd5Acceptor({ ...names, users: new Map([[username, password]]) });
         const verdict = await logIn(digestMd5Initiator({ ...names, username, password }), acceptor);
         expect(verdict).toMatchObject({ isComplete: true, authenticationId: username, authorizationId: username });

@@ -12,7 +12,7 @@ import { inVirtualTime } from './support/virtual.ts';
 
 const statesOf = ({ servers }: Pick<Health, 'servers'>): string => servers.map(({ state }) => state).join(' ');
 
-test('mayFail is one less than the fewest failures that break the quorum', () => {
+test('mayFail is one less than the fewest failures that break the quorum', async () => {
   const voter = fc.record({ group: fc.nat(2), weight: fc.nat(3), isUp: fc.boolean() });
   const property = fc.property(fc.array(voter, { minLength: 1, maxLength: 8 }), fc.boolean(), (drawn, hasGroups) => {
     const voters = drawn.map((_, sid) => sid);
@@ -24,7 +24,7 @@ test('mayFail is one less than the fewest failures that break the quorum', () =>
     const fatal = failures.filter((failed) => !hasQuorum(config, (sid) => up.includes(sid) && !failed.includes(sid)));
     expect(mayFail({ voters, groups }, up)).toBe(Math.min(...fatal.map(({ length }) => length)) - 1);
   });
-  fc.assert(property, { numRuns: 500 });
+  await fc.assert(property, { numRuns: 500 });
 });
 
 test('the number follows each crash and return within two seconds, and the last state outlives the quorum', () =>

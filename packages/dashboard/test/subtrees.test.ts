@@ -19,7 +19,7 @@ test('any subtree comes back byte for byte', () =>
       text.map((string) => new TextEncoder().encode(string)),
     );
     const znodes = fc.array(fc.tuple(fc.array(name, { maxLength: 4 }), data));
-    const property = fc.asyncProperty(znodes, async (drawn) => {
+    const property = fc.property(znodes, async (drawn) => {
       await client.create('/from');
       const wanted = new Map(drawn.map(([names, bytes]) => [names.map((each) => `/${each}`).join(''), bytes]));
       for (const [path, bytes] of wanted) await client.ensurePath(`/from${path}`).then(() => client.setData(`/from${path}`, bytes));

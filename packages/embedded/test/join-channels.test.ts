@@ -41,7 +41,7 @@ test('only the current holder of a sid has a channel', () => {
   expect(later[0].isClosed).toBe(true);
 });
 
-test('a call separates the first message from the later bytes, wherever they are split', () => {
+test('a call separates the first message from the later bytes, wherever they are split', async () => {
   const property = fc.property(fc.json(), fc.uint8Array(), fc.array(fc.integer({ min: 1, max: 40 })), (text, later, sizes) => {
     const received: (string | number)[] = [];
     const onMessage = (message: string): void => {
@@ -58,7 +58,7 @@ test('a call separates the first message from the later bytes, wherever they are
     while (bytes.length > 0) call.onBytes(Uint8Array.from(bytes.splice(0, sizes.pop() ?? bytes.length)));
     expect(received).toEqual([text, ...later]);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 describe('an outgoing channel', () => {

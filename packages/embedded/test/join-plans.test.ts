@@ -113,7 +113,7 @@ describe('planMembership', () => {
   /** Returns the number of further failures that the voters survive. */
   const toleranceOf = (voters: readonly MemberState[]): number => voters.filter(isDependable).length - Math.floor(voters.length / 2) - 1;
 
-  test('a change keeps a quorum, never weakens the ensemble, and is not taken back', () => {
+  test('a change keeps a quorum, never weakens the ensemble, and is not taken back', async () => {
     const state = fc.constantFrom(...'R R R R r r r R! r! A a A! J j G g G! R? r? S s L l R~ r~'.split(' '));
     const member = fc.tuple(state, fc.nat(3)).map((parts) => parts.join(''));
     const others = fc.array(member, { maxLength: 10 });
@@ -141,7 +141,7 @@ describe('planMembership', () => {
       }
       if (before.every(isDependable) && before.length === after.length) expect(again.promote).toEqual([]);
     });
-    fc.assert(property, { numRuns: 1_000 });
+    await fc.assert(property, { numRuns: 1_000 });
   });
 
   test('sids last for any number of replacements, and an earlier holder never regains one', () => {
@@ -206,7 +206,7 @@ describe('planEntry', () => {
     expect(planEntry(self as Entrant, surveyOf(others, { present, ...more }), { ...RULES, autocreate })).toEqual(expected);
   });
 
-  test('five instances with partial and outdated views found exactly one ensemble', () => {
+  test('five instances with partial and outdated views found exactly one ensemble', async () => {
     /** The age of the greeting that an instance has from each other one; null if it has none. */
     const ages = fc.array(fc.constantFrom(null, null, 0, 0, 1, 2), { minLength: 5, maxLength: 5 });
     const property = fc.property(fc.array(fc.tuple(fc.nat(4), ages), { minLength: 60 }), (steps) => {
@@ -224,7 +224,7 @@ describe('planEntry', () => {
       }
       expect([...new Set(histories.map(([last]) => last?.ensemble))]).toEqual([expect.any(String)]);
     });
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 });
 

@@ -27,9 +27,9 @@ function continued(from: Timeline, more: Epochs, nonce: number, isWarm = false):
   return timelines.slice(1);
 }
 
-test('no two views of one history show a fork, whatever terms they have missed', () => {
+test('no two views of one history show a fork, whatever terms they have missed', async () => {
   const view = fc.tuple(fc.nat(), fc.func(fc.boolean()));
-  const property = fc.property(epochs, view, view, (history, ...views) => {
+  const property = fc.property(epochs, fc.tuple(view, view), (history, views) => {
     const timelines = continued(START, history, 1);
     const [a, b] = views.map(([index, knows]) => {
       const { terms, committed } = timelines[index % timelines.length] as Timeline;
@@ -37,10 +37,10 @@ test('no two views of one history show a fork, whatever terms they have missed',
     });
     expect(forkOf(a as Timeline, b as Timeline)).toBeUndefined();
   });
-  fc.assert(property, { numRuns: 500 });
+  await fc.assert(property, { numRuns: 500 });
 });
 
-test('a copy that has missed a txn is outdated, however many epochs either side has had since', () => {
+test('a copy that has missed a txn is outdated, however many epochs either side has had since', async () => {
   const property = fc.property(epochs, epochs, epochs, (before, ofOriginal, ofCopy) => {
     const snapshot = continued(START, before, 1).at(-1) as Timeline;
     const written = { ...snapshot, committed: snapshot.committed + 1 };
@@ -49,27 +49,27 @@ test('a copy that has missed a txn is outdated, however many epochs either side 
       for (const original of [written, ...continued(written, ofOriginal, 2)])
         expect([forkOf(copy, original)?.outdated, forkOf(original, copy)?.outdated]).toEqual(['own', 'other']);
   });
-  fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
 });
 
-test('a copy that commits a proposal which the running original has dropped is outdated', () => {
+test('a copy that commits a proposal which the running original has dropped is outdated', async () => {
   const property = fc.property(epochs, epochs, epochs, (before, ofOriginal, ofCopy) => {
     const snapshot = continued(START, before, 1).at(-1) as Timeline;
     const original = continued(snapshot, ofOriginal, 2, true).at(-1) as Timeline;
     const copy = continued({ ...snapshot, committed: snapshot.committed + 1 }, ofCopy, 0).at(-1) as Timeline;
     expect([forkOf(copy, original)?.outdated, forkOf(original, copy)?.outdated]).toEqual(['own', 'other']);
   });
-  fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
 });
 
-test('of two exact copies that both go on, exactly one is outdated', () => {
+test('of two exact copies that both go on, exactly one is outdated', async () => {
   const property = fc.property(epochs, epochs, epochs, (before, first, second) => {
     const snapshot = continued(START, before, 1).at(-1) as Timeline;
     const [a, b] = [continued(snapshot, first, 2).at(-1) as Timeline, continued(snapshot, second, 3).at(-1) as Timeline];
     const verdicts = [forkOf(a, b)?.outdated, forkOf(b, a)?.outdated];
     expect(verdicts.toSorted()).toEqual(['other', 'own']);
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });
 
 test('only the latest terms are kept', () => {

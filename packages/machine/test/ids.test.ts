@@ -69,7 +69,7 @@ test('after a clock was a year ahead, resetNow lets ids with a time be used agai
   for (const replica of [a, b]) expect(await run(replica.submit('deposit', ONE, { id }))).toBe(2);
 });
 
-test('the tables know an id for its lifetime, whenever they are cleaned', () => {
+test('the tables know an id for its lifetime, whenever they are cleaned', async () => {
   const step = fc.record({ waitMs: fc.nat(40_000), ids: fc.integer({ min: 0, max: 9 }), from: fc.nat(600), cleans: fc.boolean() });
   const property = fc.property(fc.array(step, { maxLength: 30 }), fc.nat(5), (steps, stampsFrom) => {
     const [ids, usedAt, lifetimeMs] = [noIds(), new Map<string, number>(), 60_000];
@@ -93,5 +93,5 @@ test('the tables know an id for its lifetime, whenever they are cleaned', () => 
     finish(forgetIds(ids, { nowMs: nowMs + 2 * lifetimeMs, lifetimeMs }, Number.POSITIVE_INFINITY));
     expect(sizeOfIds(ids)).toBe(0);
   });
-  fc.assert(property, { numRuns: 100 });
+  await fc.assert(property, { numRuns: 100 });
 });

@@ -209,7 +209,7 @@ describe('a monitor', () => {
   });
 });
 
-test('the heap yields the timers as a sorted list would', () => {
+test('the heap yields the timers as a sorted list would', async () => {
   const step = fc.record({ kind: fc.nat(9), key: fc.option(fc.nat(20), { nil: undefined }), delayMs: fc.nat(50), session: fc.nat(2) });
   const property = fc.property(fc.array(step, { maxLength: 300, size: 'max' }), (steps) => {
     const timers = noTimers();
@@ -235,5 +235,5 @@ test('the heap yields the timers as a sorted list would', () => {
     }
     expect([timers.count, timers.bytes, timers.digest]).toEqual([model.length, model.length, model.length]);
   });
-  fc.assert(property, { numRuns: 100 });
+  await fc.assert(property, { numRuns: 100 });
 });

@@ -71,8 +71,8 @@ async function connected(hosts: string) {
 }
 
 describe('a name with several addresses', () => {
-  test('has each of them tried in turn, in any order', () => {
-    fc.assert(
+  test('has each of them tried in turn, in any order', async () => {
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.string(), { minLength: 1, maxLength: 50 }),
         fc.integer({ min: 1, max: 5 }),

@@ -2,9 +2,9 @@ import { VirtualClock } from '@quorate/ports';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
-test('timers fire at their due time, and ties fire in the order in which they were set', () => {
+test('timers fire at their due time, and ties fire in the order in which they were set', async () => {
   const delays = fc.array(fc.record({ delayMs: fc.nat(20), cancel: fc.boolean(), child: fc.option(fc.nat(5)) }), { maxLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(delays, (plan) => {
       const clock = new VirtualClock();
       const ran: { name: string; at: number }[] = [];

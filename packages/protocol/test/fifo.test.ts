@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import { runs } from '../../../checks/harness/runs.ts';
 import { Fifo } from '../src/fifo.js';
 
-test('a queue behaves like an array through bursts, draining and clearing', () => {
+test('a queue behaves like an array through bursts, draining and clearing', async () => {
   const step = fc.oneof(
     { weight: 6, arbitrary: fc.record({ kind: fc.constant('push' as const), count: fc.integer({ min: 1, max: 3_000 }) }) },
     { weight: 8, arbitrary: fc.record({ kind: fc.constant('shift' as const), count: fc.integer({ min: 1, max: 4_000 }) }) },
     { weight: 1, arbitrary: fc.record({ kind: fc.constant('clear' as const), count: fc.constant(1) }) },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       const fifo = new Fifo<number>();
       const twin: number[] = [];

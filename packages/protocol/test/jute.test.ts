@@ -13,8 +13,8 @@ function written(write: (writer: JuteWriter) => void): string {
   return toHex(writer.finish());
 }
 
-test('integers are big-endian and two’s complement, as DataView has them', () => {
-  fc.assert(
+test('integers are big-endian and two’s complement, as DataView has them', async () => {
+  await fc.assert(
     fc.property(any.int32, any.int64, any.time, (int, long, time) => {
       const view = new DataView(new ArrayBuffer(20));
       view.setInt32(0, int);
@@ -163,8 +163,8 @@ test('a length is filled in when it is known, however deep', () => {
   ).toBe('0000000b 01 00000006 00000002 6162 00'.replaceAll(' ', ''));
 });
 
-test('a writer grows as it must, and gives exactly what was written', () => {
-  fc.assert(
+test('a writer grows as it must, and gives exactly what was written', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.oneof(any.text, any.bytes), { maxLength: 20 }), fc.nat(64), (items, capacity) => {
       const writer = new JuteWriter(capacity);
       for (const item of items) typeof item === 'string' ? writer.string(item) : writer.buffer(item);
@@ -189,8 +189,8 @@ test('a writer that is used again begins empty, after a large record too', () =>
   expect(toHex(writer.finish())).toBe('00000008');
 });
 
-test('records that are cut from one writer, large and small, keep their bytes whatever is written after them', () => {
-  fc.assert(
+test('records that are cut from one writer, large and small, keep their bytes whatever is written after them', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.uint8Array({ size: 'large', maxLength: 20_000 }), fc.constantFrom('cut', 'finish', 'take')), { maxLength: 30 }),
       (records) => {

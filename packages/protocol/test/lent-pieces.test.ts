@@ -5,10 +5,10 @@ import { concatBytes, JuteWriter, LENT_BYTES_MIN, LentPieces } from '../src/inte
 const length = fc.oneof(fc.nat(10), fc.integer({ min: LENT_BYTES_MIN - 1, max: LENT_BYTES_MIN + 1 }));
 const frames = fc.array(fc.array(fc.record({ length, isLasting: fc.boolean() }), { maxLength: 4 }), { maxLength: 5 });
 
-test('frames with lent pieces have the bytes of frames with copies, and only large pieces are lent', () => {
+test('frames with lent pieces have the bytes of frames with copies, and only large pieces are lent', async () => {
   const lent = new LentPieces();
   const [lending, copying] = [Object.assign(new JuteWriter(), { lent }), new JuteWriter()];
-  fc.assert(
+  await fc.assert(
     fc.property(frames, (drawn) => {
       const large: Uint8Array[] = [];
       for (const frame of drawn) {

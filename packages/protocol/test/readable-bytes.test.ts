@@ -18,7 +18,7 @@ describe.each<[string, (text: string) => ReadableBytes]>([
     expect(call(make(whole))).toEqual(call(Buffer.from(whole) as never));
   }
 
-  test('gives the text of its parts as a Buffer does', () => {
+  test('gives the text of its parts as a Buffer does', async () => {
     const property = fc.property(text, position, position, fc.constantFrom('utf8', 'hex', undefined), (whole, start, end, encoding) =>
       expectAsBuffer(whole, (bytes) => [
         bytes.toString(encoding, start, end),
@@ -28,14 +28,14 @@ describe.each<[string, (text: string) => ReadableBytes]>([
         JSON.stringify(bytes.subarray(start)),
       ]),
     );
-    fc.assert(property, { numRuns: 500 });
+    await fc.assert(property, { numRuns: 500 });
   });
 
-  test('is searched as a Buffer is', () => {
+  test('is searched as a Buffer is', async () => {
     const property = fc.property(text, sought, position, (whole, value, from) =>
       expectAsBuffer(whole, (bytes) => [bytes.includes(value, from), bytes.indexOf(value, from), bytes.lastIndexOf(value, from)]),
     );
-    fc.assert(property, { numRuns: 1_000 });
+    await fc.assert(property, { numRuns: 1_000 });
     expectAsBuffer('a:b', (bytes) => [bytes.indexOf('3A62', 0, 'hex'), bytes.indexOf('62', 'hex' as never)]);
   });
 

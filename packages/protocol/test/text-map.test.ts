@@ -10,7 +10,7 @@ const paths = fc
   .map(([start, rest]) => start.padEnd(SHORT_TEXT_MAX - 2, '/a') + rest.join(''));
 const steps = fc.array(fc.tuple(fc.nat(2), paths, paths), { minLength: 80, maxLength: 120 });
 
-test('a TextMap behaves as a Map, and finds the ancestors of a path', () => {
+test('a TextMap behaves as a Map, and finds the ancestors of a path', async () => {
   const property = fc.property(steps, (all) => {
     const map = new TextMap<string>();
     const model = new Map<string, string>();
@@ -24,7 +24,7 @@ test('a TextMap behaves as a Map, and finds the ancestors of a path', () => {
     }
     expect([...map]).toEqual([...model]);
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });
 
 test('a text that V8 hashes by its length is not its own key', () => {

@@ -28,8 +28,8 @@ test('every engine has the same hashes', () => {
 });
 
 describe('memberFor', () => {
-  test('ignores the order of the members, and returns undefined if there are none', () => {
-    fc.assert(
+  test('ignores the order of the members, and returns undefined if there are none', async () => {
+    await fc.assert(
       fc.property(fc.string(), names, (key, members) => {
         expect(memberFor(key, [...members].reverse())).toBe(memberFor(key, members));
       }),
@@ -37,8 +37,8 @@ describe('memberFor', () => {
     expect(memberFor('key', [])).toBeUndefined();
   });
 
-  test('moves the keys of the member that goes and no others', () => {
-    fc.assert(
+  test('moves the keys of the member that goes and no others', async () => {
+    await fc.assert(
       fc.property(fc.string(), names, fc.nat(), (key, members, at) => {
         const gone = members[at % members.length] as string;
         const before = memberFor(key, members);
@@ -64,8 +64,8 @@ describe('memberFor', () => {
 });
 
 describe('divide', () => {
-  test('gives every partition to one member, and the same number to all, or one more', () => {
-    fc.assert(
+  test('gives every partition to one member, and the same number to all, or one more', async () => {
+    await fc.assert(
       fc.property(partitionNames, names, (partitions, members) => {
         const shares = divide(partitions, members);
         expect([...shares.keys()].sort()).toEqual([...members].sort());
@@ -76,8 +76,8 @@ describe('divide', () => {
     );
   });
 
-  test('ignores the order of the names, and counts a repeated name once', () => {
-    fc.assert(
+  test('ignores the order of the names, and counts a repeated name once', async () => {
+    await fc.assert(
       fc.property(partitionNames, names, (partitions, members) => {
         const twice = divide([...partitions, ...partitions].reverse(), [...members, ...members].reverse());
         expect(owners(twice)).toEqual(owners(divide(partitions, members)));

@@ -19,8 +19,8 @@ test.each([
   ['anyOfThem', anyOfThem],
   ['leastLoaded', leastLoaded],
   ['byKey', byKey],
-])('%s chooses one of the candidates', (_, make) => {
-  fc.assert(
+])('%s chooses one of the candidates', async (_, make) => {
+  await fc.assert(
     fc.property(fc.array(ids, { minLength: 1 }), fc.option(fc.string(), { nil: undefined }), (rounds, key) => {
       const [balancer, random] = [make(), new SeededRandom(1)];
       for (const names of rounds) expect(names).toContain(choose(balancer, names, { random, ...(key !== undefined && { key }) }));
@@ -29,8 +29,8 @@ test.each([
 });
 
 describe('roundRobin', () => {
-  test('chooses each instance in turn', () => {
-    fc.assert(
+  test('chooses each instance in turn', async () => {
+    await fc.assert(
       fc.property(ids, (names) => {
         const balancer = roundRobin();
         const round = (): string[] => names.map(() => choose(balancer, names));
@@ -65,8 +65,8 @@ test('leastLoaded chooses an instance with few calls', () => {
   expect([...chosen].sort()).toEqual(['a', 'c']);
 });
 
-test('byKey gives every client the same instance', () => {
-  fc.assert(
+test('byKey gives every client the same instance', async () => {
+  await fc.assert(
     fc.property(ids, fc.string(), (names, key) => {
       expect(choose(byKey(), names, { key, random: new SeededRandom(1) })).toBe(
         choose(byKey(), names, { key, random: new SeededRandom(2) }),

@@ -142,9 +142,9 @@ it('divides the partitions once for a change of the group, and not once for each
   await place.settled(Promise.all(runs));
 });
 
-it('lists values by ascending id after any changes', () => {
+it('lists values by ascending id after any changes', async () => {
   const step = fc.oneof(fc.constant('list'), fc.tuple(fc.string({ maxLength: 1 }), fc.option(fc.nat(), { nil: undefined })));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { size: 'medium' }), (steps) => {
       const [values, model] = [new ById(), new Map()];
       for (const change of [...steps, 'list']) {

@@ -9,7 +9,7 @@ const COMMON = ['digest a:1', 'digest b:1', 'x509 a:1', 'sasl ann', 'sasl super'
 const ADDRESSES = ['10.0.0.1', '10.0.0.129', '10.1.0.1', '::ffff:10.0.0.1', '::1', 'a00:1::'].map((address) => `ip ${address}`);
 const NETWORKS = ADDRESSES.flatMap((address) => [0, 15, 16, 25, 32, 127].map((bits) => `${address}/${bits}`));
 
-test('the index of an ACL grants what a comparison of each entry with each id does', () => {
+test('the index of an ACL grants what a comparison of each entry with each id does', async () => {
   const id = fc.oneof(idsOf('world anyone', 'world nobody', ...COMMON), idsOf(...ADDRESSES, ...NETWORKS));
   const acls = fc.array(fc.record({ perms: fc.nat(31), id }), { minLength: 1, maxLength: 4 });
   const ids = fc.array(idsOf('super', 'any-sasl ann', ...COMMON, ...ADDRESSES), { maxLength: 7 });
@@ -20,5 +20,5 @@ test('the index of an ACL grants what a comparison of each entry with each id do
       expect(grantedBy(acl, own) & 31).toBe([1, 2, 4, 8, 16].reduce((all, bit) => (isGranted(bit) ? all | bit : all), 0));
     }
   });
-  fc.assert(property, { numRuns: 2_000 });
+  await fc.assert(property, { numRuns: 2_000 });
 });

@@ -148,10 +148,10 @@ describe('ip', () => {
     expect(isInNetwork(address, id)).toBe(expected);
   });
 
-  it('a network contains exactly the addresses that share its prefix', () => {
+  it('a network contains exactly the addresses that share its prefix', async () => {
     const address = fc.integer({ min: 0, max: 2 ** 32 - 1 });
     const text = (value: number): string => [24, 16, 8, 0].map((shift) => (value >>> shift) & 0xff).join('.');
-    fc.assert(
+    await fc.assert(
       fc.property(address, address, fc.integer({ min: 0, max: 32 }), fc.integer({ min: 0, max: 32 }), (a, other, bits, keep) => {
         // Two addresses that agree in some of their first bits.
         const b = keep === 0 ? other : (a ^ (keep === 32 ? 0 : other >>> keep)) >>> 0;

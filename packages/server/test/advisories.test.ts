@@ -91,7 +91,7 @@ test('a very deep tree survives snapshots and a restart (CVE-2026-115448)', () =
   expect(DataTree.deserialize(ensemble.leader.tree.serialize()).find('/a'.repeat(3_000))).toBeDefined();
 });
 
-test('any znodes below /zookeeper/quota leave the servers alive and equal (CVE-2026-100300)', () => {
+test('any znodes below /zookeeper/quota leave the servers alive and equal (CVE-2026-100300)', async () => {
   const quotas = ['', '/a', '/zookeeper', QUOTA_PATH].flatMap((top) =>
     ['', '/zookeeper_limits', '/zookeeper_stats'].map((name) => QUOTA_PATH + top + name),
   );
@@ -110,7 +110,7 @@ test('any znodes below /zookeeper/quota leave the servers alive and equal (CVE-2
     restart(ensemble);
     expect(new Set([...ensemble.servers.values()].map(({ tree }) => tree.serialize().join())).size).toBe(1);
   });
-  fc.assert(property, { numRuns: 30 });
+  await fc.assert(property, { numRuns: 30 });
 });
 
 test.each(['limits', 'stats'])('the %s of a quota have at most 256 bytes', (name) => {

@@ -72,13 +72,13 @@ it.each([
   expect(parseAuthToLocal(rules)).toContain(fault);
 });
 
-it('any text gives a fault, or rules that give every principal an id', () => {
+it('any text gives a fault, or rules that give every principal an id', async () => {
   const part = (...pieces: string[]) => fc.array(fc.constantFrom(...pieces), { maxLength: 4 }).map((list) => list.join(''));
   const pattern = part('.*', 'a', '@', '\\', '\\Q', '\\E', '(', ')', '[', ']', '$', '$1', '|', '(?i)', '😀', '/');
   const rule = fc
     .tuple(fc.nat(3), part('$0', '$1', '$2', '$', '@', 'x'), pattern, pattern, pattern)
     .map(([count, format, filter, from, to]) => `RULE:[${count}:${format}](${filter}|.*)s/${from}/${to}/`);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(rule, fc.string()), fc.constantFrom('a@HOME', 'a/b@AWAY', '$1/\\@'), (authToLocal, name) => {
       if (typeof parseAuthToLocal(authToLocal) === 'string') return;
       const id = idOf(name, { ...SHORT, authToLocal });

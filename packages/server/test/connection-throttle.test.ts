@@ -7,11 +7,11 @@ const ARRIVALS = ['new', 'renewed', 'local'] as const;
 /** ZooKeeper's default costs. */
 const TOKENS = { new: 3, renewed: 2, local: 1 };
 
-test('admissions never exceed the capacity of the bucket plus its refill', () => {
+test('admissions never exceed the capacity of the bucket plus its refill', async () => {
   const arrivals = fc.array(fc.record({ afterMs: fc.integer({ min: 0, max: 400 }), arrival: fc.constantFrom(...ARRIVALS) }), {
     maxLength: 200,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 3, max: 20 }),
       fc.integer({ min: 1, max: 50 }),

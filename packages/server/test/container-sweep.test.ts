@@ -232,8 +232,8 @@ function replay(proposals: Scene['proposals']): Map<string, { kind: string; crea
 }
 
 describe('in random histories', () => {
-  it('no znode is deleted too early, and every expired znode is deleted eventually', () => {
-    fc.assert(
+  it('no znode is deleted too early, and every expired znode is deleted eventually', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 50, size: 'max' }), (steps) => {
         const scene = new Scene(1_200);
         const writes = { container, ttl: (at: string) => withTtl(at, TTL_MS), create, remove, setData };

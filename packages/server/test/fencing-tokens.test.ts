@@ -57,7 +57,7 @@ class Service {
 }
 
 describe('the tokens of an ensemble', () => {
-  test('rise through elections and the loss of all stores, however soon', () => {
+  test('rise through elections and the loss of all stores, however soon', async () => {
     const steps = fc.array(fc.constantFrom('found', 'restartLeader', 'handOver', 'write' as const), { maxLength: 20 });
     const property = fc.property(steps, (life) => {
       const service = new Service().found();
@@ -70,10 +70,10 @@ describe('the tokens of an ensemble', () => {
         last = token;
       }
     });
-    fc.assert(property, { numRuns: runs(30) });
+    await fc.assert(property, { numRuns: runs(30) });
   });
 
-  test('stay in order with the zxids that the processes of an earlier release take', () => {
+  test('stay in order with the zxids that the processes of an earlier release take', async () => {
     const steps = fc.array(fc.constantFrom('restartLeader', 'handOver', 'write', 'toggle' as const), { maxLength: 20 });
     const property = fc.property(steps, (life) => {
       const service = new Service().found();
@@ -87,7 +87,7 @@ describe('the tokens of an ensemble', () => {
         last = token;
       }
     });
-    fc.assert(property, { numRuns: runs(30) });
+    await fc.assert(property, { numRuns: runs(30) });
   });
 
   test('become zxids at the next tick if nobody writes', () => {
@@ -126,14 +126,14 @@ describe('spans', () => {
     expect(() => tokenOf(spans, makeZxid(2, 7))).toThrow();
   });
 
-  test('that no leader has written count as none', () => {
+  test('that no leader has written count as none', async () => {
     const list = fc.array(fc.oneof(fc.jsonValue(), fc.tuple(fc.integer({ min: 101 }), fc.double())), { minLength: 1 });
     const record = fc.record({ format: fc.constant(1), since: fc.nat(100), spans: list });
     const property = fc.property(fc.oneof(fc.jsonValue(), record), (value) => {
       const token = tokenOf(decodeSpans(encodeUtf8(JSON.stringify(value)), 100 as Zxid), 100 as Zxid);
       expect(Number.isSafeInteger(token) && token >= 0 && token <= 100).toBe(true);
     });
-    fc.assert(property);
+    await fc.assert(property);
     expect(decodeSpans(null, 1 as Zxid)).toBe(NO_SPANS);
   });
 
@@ -158,9 +158,9 @@ describe('the epoch after a loss', () => {
     for (const [index, epoch] of epochs.slice(1).entries()) expect(epoch).toBeGreaterThan((epochs[index] as number) + 10);
   });
 
-  test('leaves epochs for elections, whatever the clock says', () => {
+  test('leaves epochs for elections, whatever the clock says', async () => {
     const tree = treeOfNow();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(EPOCH_MAX), fc.double({ noNaN: true }), (epoch, wallMs) => {
         const after = epochAfterLoss(tree, epoch, wallMs);
         expect(after).toBeGreaterThanOrEqual(epoch);

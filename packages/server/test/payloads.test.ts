@@ -80,13 +80,13 @@ describe('payloads between servers', () => {
     ['messages about sessions', decodeSessionMessage, messages.map(encodeSessionMessage)],
     ['touches', decodeTouches, [encodeTouches([{ id: 1n, timeOut: 2 }])]],
     ['snapshots', (bytes: Uint8Array) => Database.deserialize(bytes, NO_ZXID), [joined([...new Database().snapshot()])]],
-  ])('%s: any bytes give a value or a ProtocolError', (_name, decode, examples) => {
+  ])('%s: any bytes give a value or a ProtocolError', async (_name, decode, examples) => {
     const mutated = fc.tuple(fc.constantFrom(...examples), fc.nat(), fc.nat({ max: 255 }), fc.nat()).map(([bytes, at, byte, cut]) => {
       const copy = bytes.slice(0, cut % 3 === 0 ? cut % (bytes.length + 1) : bytes.length);
       if (copy.length > 0) copy[at % copy.length] = byte;
       return copy;
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 64 }), mutated), (bytes) => {
         try {
           decode(bytes);

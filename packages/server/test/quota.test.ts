@@ -127,8 +127,8 @@ const step = fc.oneof(
 );
 
 describe('stats', () => {
-  it('match a full recount and the prediction of the leader after every txn', () => {
-    fc.assert(
+  it('match a full recount and the prediction of the leader after every txn', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
         const p = prepared({ enforce: true });
         const foreseen: (string | undefined)[] = [];

@@ -52,10 +52,10 @@ test('an idle lone server wakes about once a second', () => {
   expect(wakeUps).toBeLessThanOrEqual(70);
 });
 
-test('a session expires within three ticks after its timeout, whenever its client was last heard', () => {
+test('a session expires within three ticks after its timeout, whenever its client was last heard', async () => {
   const sessions = fc.integer({ min: 2 * TICK_MS, max: 2 * TIMEOUT_MS });
   const shares = fc.array(fc.double({ min: 0, max: 0.99, noNaN: true }), { maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(3 * REST_MS), sessions, shares, (idleMs, timeOut, pauses) => {
       const ensemble = lone();
       ensemble.run(idleMs);
@@ -72,8 +72,8 @@ test('a session expires within three ticks after its timeout, whenever its clien
   );
 });
 
-test('a stall in the second half of a silence restarts the timeout', () => {
-  fc.assert(
+test('a stall in the second half of a silence restarts the timeout', async () => {
+  await fc.assert(
     fc.property(fc.nat(REST_MS), fc.integer({ min: TIMEOUT_MS / 2, max: TIMEOUT_MS - TICK_MS }), (idleMs, silentMs) => {
       const clock = new StallingClock();
       const ensemble = lone(clock);
@@ -96,8 +96,8 @@ test('a connection without a handshake ends the rest, and is closed on time', ()
   expect(close).toHaveBeenCalled();
 });
 
-test('an empty container is deleted at the next check, whenever that falls', () => {
-  fc.assert(
+test('an empty container is deleted at the next check, whenever that falls', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 3 * TICK_MS, max: 3 * REST_MS }), (containerCheckIntervalMs) => {
       const ensemble = new TestEnsemble(1, { containerCheckIntervalMs, maxSessionTimeoutMs: 4 * TIMEOUT_MS }).ready();
       const client = ensemble.client(ensemble.leader, { timeOut: 4 * TIMEOUT_MS });

@@ -144,9 +144,9 @@ describe('a login', () => {
     expect(world.ids(world.client(['as bob']))).toBe('sasl:bob');
   });
 
-  it('in any order with other requests and a drop, answers in order and frees the exchange', () => {
+  it('in any order with other requests and a drop, answers in order and frees the exchange', async () => {
     const steps = fc.array(fc.constantFrom('more', 'as bob', 'wrong', 'throw', 'wait', 'write', 'read', 'sync', 'settle'));
-    fc.assert(
+    await fc.assert(
       fc.property(steps, fc.boolean(), (texts, allowFailedClients) => {
         const world = new World({ allowFailedClients });
         const client = world.client();

@@ -153,7 +153,7 @@ test.each([
   expect((await world.settled(world.operator.exists(HISTORY)))?.dataLength).toBeLessThanOrEqual(HISTORY_BYTES_MAX);
 });
 
-test('whatever is thrown becomes a few kilobytes of text', () => {
+test('whatever is thrown becomes a few kilobytes of text', async () => {
   const { proxy, revoke } = Proxy.revocable({}, {});
   revoke();
   const cycle = new Error('a');
@@ -168,11 +168,11 @@ test('whatever is thrown becomes a few kilobytes of text', () => {
   const errors = fc.tuple(long, long, long).map(([message, cause, stack]) => Object.assign(new Error(message, { cause }), { stack }));
   const isSmall = (thrown: unknown): boolean => jsonBytes(failureOf(thrown)) < 4_100;
   expect([proxy, cycle, Symbol('s'), 1n, endless()].every(isSmall)).toBe(true);
-  fc.assert(fc.property(fc.oneof(fc.anything(), errors), isSmall));
+  await fc.assert(fc.property(fc.oneof(fc.anything(), errors), isSmall));
   expect([failureOf(cycle).cause, failureOf({ status: 503 }).error]).toEqual(['Error: b', '{"status":503}']);
 });
 
-test('the skipped ranges cover each missed time once, and a long outage takes bounded work', () => {
+test('the skipped ranges cover each missed time once, and a long outage takes bounded work', async () => {
   const schedule = vi.fn((afterMs: number) => afterMs - (afterMs % 10_000) + 10_000);
   const time = fc.integer({ min: 0, max: 1_000_000 });
   const property = fc.property(time, time, time, time, fc.boolean(), (endedAtMs, sinceMs, fromMs, toMs, catchUp) => {
@@ -187,7 +187,7 @@ test('the skipped ranges cover each missed time once, and a long outage takes bo
     for (const { firstMs, lastMs, count, reason } of skips)
       expect([lastMs - firstMs, reason === 'overlap']).toEqual([10_000 * (count - 1), lastMs < endedAtMs]);
   });
-  fc.assert(property, { numRuns: 50 });
+  await fc.assert(property, { numRuns: 50 });
   schedule.mockClear();
   expect(nextStep({ throughMs: 0, skipped: 0 }, { schedule, catchUp: true }, 1e12, { sinceMs: 1e12 })).toMatchObject({
     skips: [{ firstMs: 10_000, lastMs: 1e12 - 10_000, count: 10_000, reason: 'down' }],

@@ -170,12 +170,12 @@ test('says so if the record is damaged or in the future, and goes on when it is 
   }
 });
 
-test('finds the last due time and counts the others, for gaps of any length', () => {
+test('finds the last due time and counts the others, for gaps of any length', async () => {
   const gaps = fc.array(
     fc.nat(40).chain((bits) => fc.integer({ min: 1, max: 2 ** bits })),
     { minLength: 1, maxLength: 50 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(gaps, fc.nat(), fc.nat(1), (lengths, pick, lateMs) => {
       let sum = 0;
       const times = lengths.map((length) => (sum += length));

@@ -326,7 +326,7 @@ test('any string is a name of its own, which query returns', async () => {
   const names = [
     ...new Set([
       ...odd,
-      ...fc.sample(fc.string({ unit: fc.nat(0xffff).map((code) => String.fromCharCode(code)), size: 'medium' }), { numRuns: 100 }),
+      ...(await fc.sample(fc.string({ unit: fc.nat(0xffff).map((code) => String.fromCharCode(code)), size: 'medium' }), { numRuns: 100 })),
     ]),
   ];
   const held = names.map((name) => hold(member, name));
@@ -365,7 +365,7 @@ test.each([undefined, 'x'])('a query of %s shows the requests that were just mad
   const world = await World.start();
   const [a, b] = [await world.join({ client: { connector: distant(world) } }), await world.join()];
   const modes = fc.array(fc.constantFrom('exclusive' as const, 'shared' as const), { maxLength: 4 });
-  const property = fc.asyncProperty(modes, modes, fc.nat(40), async (theirs, ours, delayMs) => {
+  const property = fc.property(modes, modes, fc.nat(40), async (theirs, ours, delayMs) => {
     const requests = theirs.map((mode) => hold(b, 'x', { mode }));
     await world.pass(100);
     requests.push(...ours.map((mode) => hold(a, 'x', { mode })));

@@ -34,8 +34,8 @@ test.each<[unknown, RegExp]>([
   expect(() => rulesOf(options as RetryOptions)).toThrow(message);
 });
 
-test('pauses double up to maxMs, and are up to a quarter longer', () => {
-  fc.assert(
+test('pauses double up to maxMs, and are up to a quarter longer', async () => {
+  await fc.assert(
     fc.property(fc.nat(10_000), fc.nat(), fc.integer({ min: 1, max: 2_000 }), fc.nat(), (firstMs, roomMs, attempt, seed) => {
       const maxMs = firstMs + roomMs;
       const pauseMs = pauseAfter(rulesOf({ attempts: 2_001, backoff: { firstMs, maxMs } }), { attempt, err: 0 }, new SeededRandom(seed));

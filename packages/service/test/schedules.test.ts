@@ -33,7 +33,7 @@ test.each([
   expect(times.map((ms) => new Date(ms).toISOString().slice(11, 19))).toEqual(expected);
 });
 
-test('around each change of the clocks, a schedule has the times of cron, from wherever it is asked', () => {
+test('around each change of the clocks, a schedule has the times of cron, from wherever it is asked', async () => {
   const moment = fc.integer({ min: Date.UTC(2024, 0, 1), max: Date.UTC(2030, 0, 1) });
   const offset = fc.nat(30).chain((bits) => fc.integer({ min: -(2 ** bits), max: 2 ** bits }));
   const property = fc.property(fc.nat(), fc.constantFrom(...ZONES), moment, offset, (seed, timeZone, ms, offsetMs) => {
@@ -42,10 +42,10 @@ test('around each change of the clocks, a schedule has the times of cron, from w
     const throughMs = afterMs + (spec.isInterval ? DAY_MS : 15 * DAY_MS);
     expect(timesBetween(spec.expression, timeZone, afterMs, throughMs), spec.expression).toEqual(timesOf(spec, afterMs, throughMs));
   });
-  fc.assert(property, { numRuns: 400 });
+  await fc.assert(property, { numRuns: 400 });
 });
 
-test('in a zone without changes, every expression of release 0.3.0 keeps its times', () => {
+test('in a zone without changes, every expression of release 0.3.0 keeps its times', async () => {
   const field = (...texts: string[]): fc.Arbitrary<string> => fc.constantFrom('*', ...texts);
   const fields = fc.tuple(
     field('', '', '*/7', '59', '10-20'),
@@ -65,7 +65,7 @@ test('in a zone without changes, every expression of release 0.3.0 keeps its tim
     fc.pre(cron.nextRun(new Date(0)) !== null);
     expect(schedules.of(text, timezone)(ms)).toBe(cron.nextRun(new Date(ms))?.getTime());
   });
-  fc.assert(property, { numRuns: 400 });
+  await fc.assert(property, { numRuns: 400 });
 });
 
 test.each([

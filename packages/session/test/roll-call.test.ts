@@ -126,17 +126,17 @@ function play(runs: readonly Run[]): number | undefined {
 describe('a silence across several servers', () => {
   const times = { pauseMs: fc.integer({ min: 1, max: 4_000 }), lengthMs: fc.nat(3_000) };
 
-  it('never ends a session before its timeout, whatever servers and clocks do', () => {
+  it('never ends a session before its timeout, whatever servers and clocks do', async () => {
     const jumpsMs = fc.constantFrom<Run['jumpsMs']>([0, 0], [0, 0], [9e6, 0], [-9e6, 0], [0, 9e6], [0, -9e6]);
     const run = fc.record({ ...times, answers: fc.boolean(), isOld: fc.boolean(), jumpsMs });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(run, { size: 'medium' }), (runs) => (play(runs) ?? TIMEOUT_MS) >= TIMEOUT_MS),
       { numRuns: 2_000 },
     );
   });
 
-  it('ends it once the timeout has passed since the first server that missed it', () => {
-    fc.assert(
+  it('ends it once the timeout has passed since the first server that missed it', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.record(times), { minLength: 2 }), (runs) => {
         const silentMs = runs.reduce((sum, { pauseMs, lengthMs }, index) => sum + lengthMs + (index > 0 ? pauseMs : 0), 0);
         const ended = play(runs.map((run) => ({ ...run, answers: false, isOld: false, jumpsMs: [0, 0] })));

@@ -6,8 +6,8 @@ import { SessionTable } from '../src/index.js';
 const id = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }).filter((value) => value !== 0n);
 const sessions = fc.array(fc.tuple(id, fc.nat(0x7fff_ffff)));
 
-test('a table behaves like a Map, also after serialization', () => {
-  fc.assert(
+test('a table behaves like a Map, also after serialization', async () => {
+  await fc.assert(
     fc.property(sessions, fc.nat(), (added, removed) => {
       const table = new SessionTable();
       const model = new Map<bigint, number>();

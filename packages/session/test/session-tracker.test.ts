@@ -37,8 +37,8 @@ const step: fc.Arbitrary<Step> = fc.record({
   passMs: fc.oneof(fc.nat(60), fc.nat(400), fc.constant(0.25)),
 });
 
-test('a tracker expires what the model says, never early and at most a tick late', () => {
-  fc.assert(
+test('a tracker expires what the model says, never early and at most a tick late', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 80, size: 'max' }), (steps) => {
       const tracker = new SessionTracker(TICK_MS);
       const model = new TrackerModel();

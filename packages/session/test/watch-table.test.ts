@@ -92,8 +92,8 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ do: fc.constant('leave' as const), watcher }) },
 );
 
-test('a table fires what the model fires, in its order, and forgets what the model forgets', () => {
-  fc.assert(
+test('a table fires what the model fires, in its order, and forgets what the model forgets', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 80, size: 'max' }), (steps) => {
       const table = new WatchTable<string>();
       const model = new WatchModel();

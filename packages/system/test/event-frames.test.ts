@@ -25,7 +25,7 @@ function openConnection() {
   return { writer, endTurn, expected: [] as Uint8Array[] };
 }
 
-test('each connection gets its own events and replies, in their order, by the end of the turn', () => {
+test('each connection gets its own events and replies, in their order, by the end of the turn', async () => {
   const step = fc.record({
     pathLength: fc.nat(16).chain((power) => fc.nat(2 ** power)),
     actions: fc.array(fc.constantFrom('event', 'event', 'event', 'reply', 'nothing', 'end turn'), { minLength: 3, maxLength: 3 }),
@@ -50,7 +50,7 @@ test('each connection gets its own events and replies, in their order, by the en
       }
     }
   });
-  fc.assert(property, { numRuns: 30 });
+  await fc.assert(property, { numRuns: 30 });
 });
 
 test('frames with adjacent offsets in different buffers stay apart', () => {

@@ -102,7 +102,7 @@ describe.runIf(IS_POSIX).each(MODES.map((mode) => [mode.mode, mode] as const))('
     );
     const [name, many] = [fc.constantFrom('segment', 'segment', 'snapshot'), { maxLength: 40, size: 'max' } as const];
     await fc.assert(
-      fc.asyncProperty(name, fc.array(FILE_STEP, many), fc.array(fault, many), async (file, steps, faults) => {
+      fc.property(name, fc.array(FILE_STEP, many), fc.array(fault, many), async (file, steps, faults) => {
         await Trial.run(fileScenario(file, steps), (index) => faults[index]);
       }),
       { numRuns: runs(150), endOnFailure: true },

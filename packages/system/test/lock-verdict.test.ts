@@ -41,20 +41,20 @@ function play({ fate, isPidTaken, hidesSockets, macos, ...places }: World) {
   return { verdict, lives, isSameSide, mayBeBusy: asker.blursRefusals || (asker.refusesWhenBusy && pidExists) };
 }
 
-test('a living holder is never dead, and a dead one is never alive', () => {
+test('a living holder is never dead, and a dead one is never alive', async () => {
   const property = fc.property(worlds, (world) => {
     const { verdict, lives } = play(world);
     expect(verdict).not.toBe(lives ? 'dead' : 'alive');
   });
-  fc.assert(property, { numRuns: 5_000 });
+  await fc.assert(property, { numRuns: 5_000 });
 });
 
-test('nobody waits for a dead holder of the same side, unless its socket may only be busy', () => {
+test('nobody waits for a dead holder of the same side, unless its socket may only be busy', async () => {
   const property = fc.property(worlds, (world) => {
     const { verdict, lives, isSameSide, mayBeBusy } = play(world);
     expect(verdict === 'dead' || lives || !isSameSide || mayBeBusy).toBe(true);
   });
-  fc.assert(property, { numRuns: 5_000 });
+  await fc.assert(property, { numRuns: 5_000 });
 });
 
 const OWN: OwnView = { mount: 'a', folder: 'b', pids: 'c', isDirect: true, refusesWhenBusy: true, blursRefusals: false };

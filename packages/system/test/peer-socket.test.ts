@@ -49,7 +49,7 @@ test('bytes of any size keep their order, and every wait for room ends', async (
   const sizes = [1, 1_000, 20_000, 40_000, PEER_ROOM_BYTES - 1, PEER_ROOM_BYTES];
   const step = fc.constantFrom<number | 'wait' | 'turn' | 'complete'>(...sizes, 'wait', 'turn', 'complete');
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 12 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 12 }), async (steps) => {
       const { peer, written, complete } = slowPeer();
       const sent: Buffer[] = [];
       const ready = vi.fn();

@@ -243,7 +243,7 @@ test('random and mutated bodies get a reply, and no rejection changes the tree',
   );
   let client = await world.open();
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...KNOWN), anyBody, async (type, body) => {
+    fc.property(fc.constantFrom(...KNOWN), anyBody, async (type, body) => {
       if (client.isClosed) client = await world.open();
       const tree = world.tree;
       client.raw(XID, type, body);

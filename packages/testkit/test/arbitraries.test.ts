@@ -5,25 +5,25 @@ import { acls, faultSchedules, paths, requests } from '../src/fast-check/index.t
 import { virtualEnsemble } from '../src/index.ts';
 import { checkSchedule } from '../src/schedules/check-schedule.ts';
 
-const sample = <T>(arbitrary: fc.Arbitrary<T>): T[] => fc.sample(arbitrary, { seed: 1, numRuns: 100 });
+const sample = <T>(arbitrary: fc.Arbitrary<T>): Promise<T[]> => fc.sample(arbitrary, { seed: 1, numRuns: 100 });
 
-test('schedules are valid, have every type of fault, and keep to their options', () => {
-  const faults = sample(faultSchedules({ servers: 5 })).flat();
+test('schedules are valid, have every type of fault, and keep to their options', async () => {
+  const faults = (await sample(faultSchedules({ servers: 5 }))).flat();
   checkSchedule(faults, 5);
   expect(new Set(faults.map(({ type }) => type)).size).toBe(15);
-  const few = sample(faultSchedules({ only: ['heal', 'cut'], except: ['cut'], faultsMax: 1, withinMs: 0 }));
+  const few = await sample(faultSchedules({ only: ['heal', 'cut'], except: ['cut'], faultsMax: 1, withinMs: 0 }));
   for (const schedule of few) expect(schedule).toBeOneOf([[], [{ atMs: 0, type: 'heal' }]]);
 });
 
-test('paths are valid, also in requests', () => {
-  const requested = sample(requests()).flatMap((request) => ('path' in request ? [request.path] : []));
-  for (const path of [...sample(paths()), ...requested]) expect(pathFault(path)).toBeUndefined();
+test('paths are valid, also in requests', async () => {
+  const requested = (await sample(requests())).flatMap((request) => ('path' in request ? [request.path] : []));
+  for (const path of [...(await sample(paths())), ...requested]) expect(pathFault(path)).toBeUndefined();
 });
 
 test('a server accepts the ACLs', async () => {
   const ensemble = await virtualEnsemble({ servers: 1 });
   const client = await ensemble.connect();
-  await Promise.all(sample(acls()).map((acl, index) => client.create(`/${index}`, '', { acl })));
+  await Promise.all((await sample(acls())).map((acl, index) => client.create(`/${index}`, '', { acl })));
   expect(await client.exists('/')).toMatchObject({ numChildren: 101 });
   await ensemble.close();
 });

@@ -112,7 +112,7 @@ describe('images', () => {
     expect(pathOf(new Error('a'), Object.assign(new Error('a'), { stack: 'other' }))).toBeUndefined();
   });
 
-  test('differ exactly if the values do', () => {
+  test('differ exactly if the values do', async () => {
     const options = { withMap: true, withDate: true, withBigInt: true, withTypedArray: true, withSparseArray: true, withBoxedValues: true };
     const value = fc.anything({
       ...options,
@@ -121,7 +121,7 @@ describe('images', () => {
       key: fc.constantFrom('a', '0'),
       values: [fc.constantFrom(0, '0', undefined)],
     });
-    fc.assert(
+    await fc.assert(
       fc.property(value, value, (one, other) => {
         expect(pathOf(one, structuredClone(one))).toBeUndefined();
         expect(pathOf(one, other) === undefined).toBe(isDeepStrictEqual(one, other));

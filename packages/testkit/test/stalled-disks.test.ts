@@ -12,7 +12,7 @@ test('a client of a sick server keeps its lock, sees changes, and works at full 
     afterMs: fc.nat(4_000),
     seed: fc.nat(),
   });
-  const property = fc.asyncProperty(drawn, async ({ sid, flushMs, tickTimeMs, afterMs, seed }) => {
+  const property = fc.property(drawn, async ({ sid, flushMs, tickTimeMs, afterMs, seed }) => {
     await using ensemble = await virtualEnsemble({ tickTimeMs, random: new SeededRandom(seed) });
     const [here, there] = [await ensemble.connect({ server: sid }), await ensemble.connect({ server: (sid % 3) + 1 })];
     const hold = await new Lock(here, '/lock').acquire();

@@ -24,8 +24,8 @@ test.each([
   [128, undefined],
   [4096, 2],
   [128, 1],
-])('blobs of every size read back unchanged, also when packed and adopted (chunkBytes %s, chunksMax %s)', (chunkBytes, chunksMax) => {
-  fc.assert(
+])('blobs of every size read back unchanged, also when packed and adopted (chunkBytes %s, chunksMax %s)', async (chunkBytes, chunksMax) => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 80, size: 'max' }), (steps) => {
       const places = new Map<number, number>();
       const arena = new BlobArena(ownersOf(places), chunkBytes, chunksMax);

@@ -59,9 +59,9 @@ test('pages may be split anywhere, and given as Buffers', () => {
   }
 });
 
-test('zxids and times survive, whatever their differences', () => {
+test('zxids and times survive, whatever their differences', async () => {
   const edge = fc.oneof(fc.integer({ min: 2045, max: 2051 }), fc.integer({ min: 1, max: 5000 }), fc.constant(2 ** 32));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(edge, edge, fc.constantFrom(1, -1, 0))), (rows) => {
       const tree = new DataTree();
       let time = 0;

@@ -5,8 +5,8 @@ import { RowPages } from '../src/row-pages.js';
 /** Enough rows to reach the second page. */
 const ROWS = 1_100;
 
-test('rows keep their values as pages grow, and frozen rows do not see later writes', () => {
-  fc.assert(
+test('rows keep their values as pages grow, and frozen rows do not see later writes', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: ROWS }), (frozenAt) => {
       const rows = new RowPages({ longs: 1, ints: 2 });
       let frozen = rows;

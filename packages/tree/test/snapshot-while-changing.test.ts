@@ -25,10 +25,10 @@ class Machine {
   }
 }
 
-test('a snapshot shows the tree as of its start, although txns are applied between its pieces', () => {
+test('a snapshot shows the tree as of its start, although txns are applied between its pieces', async () => {
   const pace = fc.array(fc.nat(3), { minLength: 1, maxLength: 8 });
   const pieceBytes = fc.integer({ min: 1, max: 300 });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, steps, fc.array(fc.record({ pace, pieceBytes }), { minLength: 1, maxLength: 3 }), (before, during, snapshots) => {
       const machine = new Machine();
       for (const step of before) machine.take(step);
@@ -58,8 +58,8 @@ test('a snapshot shows the tree as of its start, although txns are applied betwe
   );
 }, 30_000);
 
-test('pages show the tree as of their start, although txns are applied between their pieces', () => {
-  fc.assert(
+test('pages show the tree as of their start, although txns are applied between their pieces', async () => {
+  await fc.assert(
     fc.property(steps, steps, fc.integer({ min: 1, max: 9 }), (before, during, txnsPerPiece) => {
       const machine = new Machine();
       for (const step of before) machine.take(step);

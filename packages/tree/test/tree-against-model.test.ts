@@ -15,8 +15,8 @@ test.each([
   ['with hash collisions and small chunks', TIGHT],
 ])(
   'a tree %s matches the model through random txns, multis, closed sessions and reloads',
-  (_, layout) => {
-    fc.assert(
+  async (_, layout) => {
+    await fc.assert(
       fc.property(steps, (sequence) => {
         const run = { tree: new DataTree(layout), model: new TreeModel(), layout };
         sequence.forEach((step, index) => {

@@ -117,11 +117,11 @@ test('a snapshot that does not match its digest is a ProtocolError', () => {
   expect(read(DataTree.deserialize(bytes, { digest: false }).serialize())?.digest).toBeDefined();
 });
 
-test('any bytes give a tree or a ProtocolError, and a tree that was read can be written and read again', () => {
+test('any bytes give a tree or a ProtocolError, and a tree that was read can be written and read again', async () => {
   // Omit the digest, which would reject nearly every mutation.
   const bytes = DataTree.deserialize(example(), { digest: false }).serialize();
   const damage = fc.array(fc.tuple(fc.nat(bytes.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(damage, (writes) => {
       const damaged = bytes.slice();
       for (const [at, value] of writes) damaged[at] = value;
@@ -130,7 +130,7 @@ test('any bytes give a tree or a ProtocolError, and a tree that was read can be 
     }),
     { numRuns: runs(5000) },
   );
-  fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), (noise) => void read(noise)));
+  await fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), (noise) => void read(noise)));
 });
 
 function example(): Uint8Array {

@@ -179,9 +179,9 @@ const FIRST_LEADER_STANDS_BACK = [
 /** Messages take no time here, so an endless exchange would stop the clock. */
 const EFFECTS_MAX = 100_000;
 
-test('a founding completes wherever its servers crash, as long as no store is lost', () => {
+test('a founding completes wherever its servers crash, as long as no store is lost', async () => {
   const history = fc.constantFrom('none', 'unwritten', 'written');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(3, 3, 5), history, fc.array(crash, { minLength: 1, maxLength: 4 }), (size, begin, crashes) => {
       const founders = new Founders(size);
       const { clock, voters } = founders;

@@ -76,7 +76,7 @@ test('a channel to an absent or stopped server is closed', () => {
   expect(two.heard).toEqual(['channel of 1']);
 });
 
-test('messages held by any sequence of partitions arrive in order after healing', () => {
+test('messages held by any sequence of partitions arrive in order after healing', async () => {
   const step = fc.oneof(
     fc.constant('send' as const),
     fc.constant('cut' as const),
@@ -84,7 +84,7 @@ test('messages held by any sequence of partitions arrive in order after healing'
     fc.constant('turn' as const),
     fc.constant('cut from within' as const),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       const { clock, net, one, two, first } = network();
       const cut = () => net.partition([[1], [2]]);

@@ -360,7 +360,7 @@ describe('Rule 30: a server that must not go on', () => {
   });
 });
 
-test('under random crashes, restarts and partitions, servers agree and lose no delivered txn', () => {
+test('under random crashes, restarts and partitions, servers agree and lose no delivered txn', async () => {
   const action = fc.oneof(
     { weight: 6, arbitrary: fc.record({ type: fc.constant('propose' as const), count: fc.integer({ min: 1, max: 5 }) }) },
     { weight: 3, arbitrary: fc.record({ type: fc.constant('pass' as const), ms: fc.nat(400) }) },
@@ -369,7 +369,7 @@ test('under random crashes, restarts and partitions, servers agree and lose no d
     { weight: 1, arbitrary: fc.record({ type: fc.constant('partition' as const), mask: fc.nat(31) }) },
     { weight: 2, arbitrary: fc.record({ type: fc.constant('heal' as const) }) },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(3, 5), fc.array(action, { maxLength: 60 }), (size, actions) => {
       const w = new World(size);
       let value = 0;

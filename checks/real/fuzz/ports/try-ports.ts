@@ -12,6 +12,8 @@ import { connect } from '@quorate/node';
 import { type Random, randomBelow, SeededRandom } from '@quorate/ports';
 import { bundle, inTemporaryFolder } from '../../../harness/bundle.ts';
 import { inParallel } from '../../../harness/parallel.ts';
+import type { FuzzTarget } from '../target.ts';
+import { fuzzTargets } from '../targets.ts';
 import { PortInputs } from './inputs.ts';
 import type { PortKind, Served, ServedPort } from './served.ts';
 
@@ -38,11 +40,12 @@ interface Fates {
 
 /** Sends `count` inputs to the ports, and returns the faults. */
 export async function tryPorts(count: number, seed: number): Promise<readonly string[]> {
+  const targets = await fuzzTargets(seed);
   return inTemporaryFolder(async (folder) => {
     const program = await bundle(new URL('./served.ts', import.meta.url), { folder });
     const child = fork(program, { execArgv: ['--enable-source-maps'] });
     try {
-      return await new Trial(child, count, seed).run();
+      return await new Trial(child, count, seed, targets).run();
     } finally {
       child.kill('SIGKILL');
     }
@@ -60,11 +63,11 @@ class Trial {
   readonly #waitsMs: number[] = [];
   #isOver = false;
 
-  constructor(child: ChildProcess, count: number, seed: number) {
+  constructor(child: ChildProcess, count: number, seed: number, targets: readonly FuzzTarget[]) {
     this.#child = child;
     this.#count = count;
     this.#random = new SeededRandom(seed);
-    this.#inputs = new PortInputs(seed, this.#random);
+    this.#inputs = new PortInputs(targets, this.#random);
   }
 
   async run(): Promise<readonly string[]> {

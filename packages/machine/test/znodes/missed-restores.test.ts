@@ -123,7 +123,7 @@ function losses(steps: readonly Step[]): fc.Arbitrary<Absence> {
 
 test('a reader stops after every restore that loses what it has read', () =>
   fc.assert(
-    fc.asyncProperty(losses(ANY), async (absence) => (await outcomeOf(absence)) === 'stops'),
+    fc.property(losses(ANY), async (absence) => (await outcomeOf(absence)) === 'stops'),
     { numRuns: 2 * RUNS.numRuns },
   ));
 
@@ -131,7 +131,7 @@ test('a reader that has lost nothing never stops, if each snapshot lists its epo
   const [copied, missed] = [stepsOf(LISTED), stepsOf(LISTED)];
   const withoutRestore = fc.record({ copied, seen: stepsOf(LISTED), missed, goesBack: fc.constant(false) });
   const withoutLoss = fc.record({ copied, seen: stepsOf(IDLE), missed, goesBack: fc.constant(true) });
-  const property = fc.asyncProperty(fc.oneof(withoutRestore, withoutLoss), async (absence) => (await outcomeOf(absence)) !== 'stops');
+  const property = fc.property(fc.oneof(withoutRestore, withoutLoss), async (absence) => (await outcomeOf(absence)) !== 'stops');
   return fc.assert(property, { numRuns: 2 * RUNS.numRuns });
 });
 

@@ -23,7 +23,7 @@ function slowTimeUntilRoom(startsMs: number[], { count, perMs }: Rate, nowMs: nu
   return atMs - nowMs;
 }
 
-test('a window answers every rate that it is kept for as the list of all starts would, and stays small', () => {
+test('a window answers every rate that it is kept for as the list of all starts would, and stays small', async () => {
   const rate = fc.record({ count: fc.integer({ min: 1, max: KEPT.count }), perMs: fc.integer({ min: 1, max: KEPT.perMs }) });
   const step = fc.record({ afterMs: fc.nat(12), grants: fc.nat(3), starts: fc.nat(4), ahead: fc.nat(8), rate });
   const property = fc.property(fc.array(step, { maxLength: 30, size: 'max' }), (steps) => {
@@ -41,7 +41,7 @@ test('a window answers every rate that it is kept for as the list of all starts 
       expect(window.startsMs.length).toBeLessThan(2 * KEPT.count);
     }
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 test('a steady clock leaves out the steps back', () => {

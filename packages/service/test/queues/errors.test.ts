@@ -29,10 +29,10 @@ test.each<[string, Pick<Error, 'name' | 'message'>]>([
   expect(await world.settled(queue.find('a'))).toMatchObject({ error: text });
 });
 
-test('any name and any message survive, also if a full queue drops the stack', () => {
+test('any name and any message survive, also if a full queue drops the stack', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'Error', ': ', ':', ' ', '"', '\\', '\n', ' [E_1]', 'é'), maxLength: 5 });
   const restored = (thrown: unknown): Error => errorOf({ error: restorableFailureOf(thrown).error });
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (name, message) => {
       expect(restored(named(name, message))).toMatchObject({ name, message });
       expect(restored(message)).toMatchObject({ name: 'Error', message });

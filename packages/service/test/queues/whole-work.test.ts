@@ -65,7 +65,7 @@ const FAULT = fc.record({
 test.each(Object.entries(RUNNERS))('%s succeeds only after all its steps', async (_, runner) => {
   const outcomes = new Set<boolean>();
   const faultLists = fc.array(FAULT, { maxLength: 5, size: 'max' });
-  const property = fc.asyncProperty(entryOf(USES), entryOf(SOURCES), faultLists, async ([, use], [, within], faults) => {
+  const property = fc.property(entryOf(USES), entryOf(SOURCES), faultLists, async ([, use], [, within], faults) => {
     await using world = await SlowWorld.open();
     const dueAt = new Date(world.nowMs + 1_000);
     let [runs, wholeRuns, isAlive] = [0, 0, false];

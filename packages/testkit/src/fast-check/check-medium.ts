@@ -108,7 +108,7 @@ async function testedMediumOf(mediumOf: Parameters<typeof checkMedium>[0], optio
     ends,
     packetBytesMax: Math.min(packetBytesMax, PACKET_HEADER_BYTES + WINDOW_BYTES),
     timeoutMs: options.timeoutMs ?? timeoutMs,
-    seed: options.seed ?? ((await fc.sample(fc.noBias(fc.nat()), 1))[0] as number),
+    seed: options.seed ?? ((await fc.sample(fc.noBias(fc.nat()), { numRuns: 1 }))[0] as number),
     counts: { sent: 0, lost: 0 },
   };
 }

@@ -58,7 +58,7 @@ const REPLAYS = 10;
  */
 export async function checkTransport(options: CheckTransportOptions): Promise<{ readonly unreached: readonly string[] }> {
   checkOptions(options);
-  const seeded = { ...options, seed: options.seed ?? ((await fc.sample(fc.noBias(fc.nat()), 1))[0] as number) };
+  const seeded = { ...options, seed: options.seed ?? ((await fc.sample(fc.noBias(fc.nat()), { numRuns: 1 }))[0] as number) };
   const isReplay = options.steps !== undefined;
   const passed: Outcome[] = [];
   for (const steps of await chooseSteps(seeded)) {

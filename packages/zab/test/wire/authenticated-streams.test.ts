@@ -109,8 +109,8 @@ describe.each([1, 2])('server %i speaks', (from) => {
     expect([world.log, world.mechanisms.openExchanges]).toEqual(['', 0]);
   });
 
-  it('in chunks of any size, and with steps of any duration', () => {
-    fc.assert(
+  it('in chunks of any size, and with steps of any duration', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 40 }), fc.nat(100), fc.constantFrom(...neighbours), (size, stepMs, [own, other]) => {
         const world = pair({ stage: own }, { stage: other });
         world.mechanisms.stepMs = stepMs;
@@ -238,13 +238,13 @@ describe('a server that requires a login', () => {
     expect([seen.isClosed, world.log]).toEqual([true, '']);
   });
 
-  it('lets nothing reach Zab, whatever is sent without the password', () => {
+  it('lets nothing reach Zab, whatever is sent without the password', async () => {
     const recording = new World().start(1).start(2);
     recording.speak(2);
     const isSecret = (chunk: Uint8Array): boolean => String.fromCharCode(...chunk).includes('secret');
     const genuine = recording.network.sent.map(({ chunk }) => chunk).filter((chunk) => chunk.length > 1 && !isSecret(chunk));
     const chunks = fc.array(fc.oneof({ weight: 5, arbitrary: fc.constantFrom(...genuine, tokenOf('guess')) }, fc.uint8Array()));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom('ELECTION', 'LEARNER'), chunks, (purpose, sent) => {
         const world = new World().start(1);
         const seen = world.sendRaw(purpose, sent);

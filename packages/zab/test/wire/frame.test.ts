@@ -51,8 +51,8 @@ test('the bytes of two frames', () => {
   expect(toHex(writer.frame(new Uint8Array(0)))).toBe(second.replaceAll(' ', ''));
 });
 
-test('a stream split at random offsets yields the same bodies', () => {
-  fc.assert(
+test('a stream split at random offsets yields the same bodies', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 90 }), { maxLength: 8 }), fc.array(fc.nat(), { maxLength: 30 }), (bodies, places) => {
       const stream = any.concat(frames(...bodies));
       expect(read(readerOf(), ...any.cutAt(stream, places))).toEqual({ bodies, rule: undefined });
@@ -145,11 +145,11 @@ describe('a reader detects', () => {
   });
 });
 
-test('a random or corrupted stream yields only a prefix of the bodies sent', () => {
+test('a random or corrupted stream yields only a prefix of the bodies sent', async () => {
   const bodies = [ONE, TWO, THREE, new Uint8Array(0), hex('d1d2d3d4')];
   const stream = any.concat(frames(...bodies));
   const edit = fc.record({ at: fc.nat(stream.length), drop: fc.nat(40), insert: fc.uint8Array({ maxLength: 40 }) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(edit, fc.uint8Array({ maxLength: 120 })), fc.array(fc.nat(), { maxLength: 6 }), (spoil, places) => {
       const bytes =
         spoil instanceof Uint8Array ? spoil : any.concat([stream.slice(0, spoil.at), spoil.insert, stream.slice(spoil.at + spoil.drop)]);

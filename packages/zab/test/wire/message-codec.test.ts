@@ -82,9 +82,9 @@ describe('the encoding is stable', () => {
   });
 });
 
-test('every message round-trips', () => {
+test('every message round-trips', async () => {
   const seen = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(any.messages(), (message) => {
       seen.add(message.type);
       expect(decodeMessage(encodeMessage(message))).toEqual(message);
@@ -94,8 +94,8 @@ test('every message round-trips', () => {
   expect(seen).toEqual(new Set([...golden.map(([{ type }]) => type), 'MEND', 'FOUND']));
 });
 
-test('every notification round-trips', () => {
-  fc.assert(
+test('every notification round-trips', async () => {
+  await fc.assert(
     fc.property(any.notifications({ reconfigures: true }), (notification) => {
       expect(decodeNotification(encodeNotification(notification))).toEqual(notification);
     }),
@@ -103,7 +103,7 @@ test('every notification round-trips', () => {
   );
 });
 
-test('random, cut, lengthened and flipped bytes: a message or a ProtocolError', () => {
+test('random, cut, lengthened and flipped bytes: a message or a ProtocolError', async () => {
   const codes = new Set<string>();
   const encoded = fc.oneof(
     any.message.map((message) => encodeMessage(message)),
@@ -114,7 +114,7 @@ test('random, cut, lengthened and flipped bytes: a message or a ProtocolError', 
     for (const bit of bits) if (bytes.length > 0) bytes = any.flipBit(bytes, bit % (bytes.length * 8));
     return bytes;
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 80 }), mutated), (bytes) => {
       for (const decode of [decodeMessage, decodeNotification]) {
         const result = outcome<unknown>(decode, bytes);

@@ -30,7 +30,7 @@ function connected(options: Partial<MultiplexedOptions> = {}, change: (medium: D
 const sizes = fc.integer({ min: 0, max: 19 }).chain((bits) => fc.integer({ min: 0, max: 2 ** bits }));
 const pattern = (length: number, seed: number): Uint8Array => Buffer.alloc(length, `${seed} pattern`);
 
-test('all bytes before a close arrive, in packets of the given size, also if each packet is repeated', () => {
+test('all bytes before a close arrive, in packets of the given size, also if each packet is repeated', async () => {
   const property = fc.property(
     fc.array(sizes),
     fc.constantFrom(256, 16_384, 2 ** 20),
@@ -47,10 +47,10 @@ test('all bytes before a close arrive, in packets of the given size, also if eac
       expect(errors).toEqual([]);
     },
   );
-  fc.assert(property, { numRuns: 40 });
+  await fc.assert(property, { numRuns: 40 });
 });
 
-test('the loss of any packet, also the last, closes both ends after a prefix', () => {
+test('the loss of any packet, also the last, closes both ends after a prefix', async () => {
   const property = fc.property(fc.array(sizes, { minLength: 1 }), fc.nat(12), (lengths, lost) => {
     const { clock, medium, channel, arrived, closes } = connected();
     let count = 0;
@@ -62,7 +62,7 @@ test('the loss of any packet, also the last, closes both ends after a prefix', (
     expect(whole.equals(Buffer.concat(sent).subarray(0, whole.length))).toBe(true);
     expect(closes.sort()).toEqual(['client', 'server']);
   });
-  fc.assert(property, { numRuns: 60 });
+  await fc.assert(property, { numRuns: 60 });
 });
 
 describe('a silence', () => {
@@ -228,7 +228,7 @@ describe('a medium', () => {
 
   test('that ends a listening by its address leaves no successor deaf, however long its calls take', async () => {
     const delays = fc.array(fc.constantFrom(0, 1, 50, 10_000), { minLength: 12, maxLength: 12 });
-    const property = fc.asyncProperty(delays, fc.boolean(), async (drawn, overlaps) => {
+    const property = fc.property(delays, fc.boolean(), async (drawn, overlaps) => {
       const [clock, bus, left] = [new VirtualClock(), new DirectMedium(), [...drawn]];
       const sleep = (ms = left.pop() ?? 0) => new Promise<void>((resolve) => clock.setTimer(ms, resolve));
       const medium: Medium = {
@@ -263,7 +263,7 @@ describe('a medium', () => {
     expect(() => connected({}, () => ({ listen: () => ({}) as never }))).toThrow('a function that ends the listening');
   });
 
-  test('may bring anything, which is reported and harms no channel', () => {
+  test('may bring anything, which is reported and harms no channel', async () => {
     const property = fc.property(fc.oneof(fc.uint8Array({ size: 'medium' }), fc.anything()), (garbage) => {
       const { clock, medium, errors, closes } = connected();
       medium.listeners.get('n.1')?.(garbage as Uint8Array);
@@ -271,7 +271,7 @@ describe('a medium', () => {
       expect(errors).toHaveLength(1);
       expect(closes).toEqual([]);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 });
 

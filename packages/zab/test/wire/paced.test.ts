@@ -102,10 +102,10 @@ test.each<Message>([
   expect(scene.write(1, { acks: false }).held).toEqual([]);
 });
 
-test('every message arrives in order and in time, however the channel ends', () => {
+test('every message arrives in order and in time, however the channel ends', async () => {
   const write = fc.record({ acks: fc.boolean(), pauseMs: fc.constantFrom(0, 0, 0, 0.5, 3, 50), txns: fc.constantFrom(1, 1, 30, 1_000) });
   const steps = fc.array(fc.oneof({ weight: 8, arbitrary: write }, fc.constantFrom('ping', 'ask', 'room')), { maxLength: 60, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(3), steps, fc.constantFrom('wait', 'close', 'stop'), (streakMin, script, end) => {
       const scene = new Scene(streakMin);
       for (const step of script) {

@@ -77,7 +77,7 @@ test('no end sends to its own address, even if each packet is repeated', () => {
   expect(sent.filter(({ to, packet }) => to === `peers.${packet.from}`)).toEqual([]);
 });
 
-test('restarts are no second listener, however packets are lost, repeated and delayed', () => {
+test('restarts are no second listener, however packets are lost, repeated and delayed', async () => {
   const time = fc.constantFrom(0, 1, 2, 5, 20, 50, 4_000);
   const delays = fc.array(fc.array(time, { maxLength: 4 }), { minLength: 1, maxLength: 30 });
   const lives = fc.array(fc.record({ ms: time, says: fc.boolean() }), { maxLength: 8 });
@@ -99,5 +99,5 @@ test('restarts are no second listener, however packets are lost, repeated and de
     clock.advance(10_000);
     expect(errors.join()).not.toContain('two ends');
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

@@ -49,8 +49,8 @@ describe('packets', () => {
     authinfo: fc.constantFrom(NO_IDS, hex('00000000'), hex('00000001 00000002 6970 00000001 78')),
   });
 
-  test('round-trip, however the bytes are split', () => {
-    fc.assert(
+  test('round-trip, however the bytes are split', async () => {
+    await fc.assert(
       fc.property(fc.array(packet, { maxLength: 5 }), fc.array(fc.nat(), { maxLength: 10 }), (packets, places) => {
         const bytes = written((writer) => {
           for (const one of packets) writePacket(writer, one);
@@ -68,8 +68,8 @@ describe('packets', () => {
     );
   });
 
-  test('are decoded from any bytes or refused with a ProtocolError, and lengths are checked', () => {
-    fc.assert(
+  test('are decoded from any bytes or refused with a ProtocolError, and lengths are checked', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {
           takeAll(queueOf(bytes), takePacket);
@@ -90,8 +90,8 @@ describe('packets', () => {
     expect(() => takePacket(queueOf(head(-2)))).toThrow();
   });
 
-  test('carry a message of Quorate as their data', () => {
-    fc.assert(
+  test('carry a message of Quorate as their data', async () => {
+    await fc.assert(
       fc.property(any.message, (message) => {
         const expected = { type: PacketType.QUORATE, zxid: 0 as Zxid, data: encodeMessage(message), authinfo: NO_IDS };
         expect(concatBytes(packetEncoder().encode(message).flat())).toEqual(written((writer) => writePacket(writer, expected)));
@@ -165,8 +165,8 @@ describe('the election port', () => {
     expect(() => takeElectionHello(queueOf(hex('ffffffffffff0000 0000000000000003 00000801')))).toThrow('2049');
   });
 
-  test('carries notifications, with a config or without', () => {
-    fc.assert(
+  test('carries notifications, with a config or without', async () => {
+    await fc.assert(
       fc.property(
         any.notification,
         fc.uint8Array({ maxLength: 20 }),
@@ -231,8 +231,8 @@ describe('a snapshot', () => {
     ].join(''),
   );
 
-  test('is scanned to its exact end, however the bytes are split', () => {
-    fc.assert(
+  test('is scanned to its exact end, however the bytes are split', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(), { maxLength: 30 }), (places) => {
         const scanner = new SnapshotScanner();
         const bytes = Uint8Array.from([...snapshot, 1, 2, 3]);

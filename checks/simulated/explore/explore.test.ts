@@ -54,7 +54,7 @@ describe('no campaign is forgotten', () => {
     expect(seeded.filter((name) => !variants.some(([check]) => check === name)).sort()).toEqual(Object.keys(LEFT_OUT));
   });
 
-  test.for(['simulations', 'stores'])('among the %s of CI', (list) => {
+  test.for(['stage_simulator', 'stage_storage'])('in %s of CI', (list) => {
     const [body = ''] = new RegExp(`^${list}[^]*?^}`, 'm').exec(readFileSync(join(root, '.ci/run'), 'utf8')) ?? [];
     const lines = [...body.matchAll(/(?<=\bcheck ).*/g)].map(([line]) => line.split(' --').filter((part) => !AMOUNTS.test(part)));
     const missing = lines.filter((parts) => !variants.some((variant) => parts.every((part) => variant.includes(part))));

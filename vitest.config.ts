@@ -23,7 +23,7 @@ const HOOK_MS = 60_000;
  */
 export const sharedModules = {
   isolate: false,
-  setupFiles: ['property-seed', 'stack-traces', 'storage-sweep', 'subscribers'].map(setupFile),
+  setupFiles: ['property-seed', 'stack-traces', 'subscribers'].map(setupFile),
   // A larger young generation needs fewer garbage collections.
   execArgv: ['--import', new URL('scripts/from-source.mjs', import.meta.url).href, '--min-semi-space-size=32', '--max-semi-space-size=32'],
   // The examples import entries of the installed package, which Vitest cannot resolve.
@@ -37,7 +37,7 @@ function setupFile(name: string): string {
 function project(name: string, testTimeout: number, include: string[], exclude: string[] = []) {
   const files = { include, exclude: [...configDefaults.exclude, ...exclude] };
   const hookTimeout = Math.min(testTimeout, HOOK_MS);
-  // With extra authorities, each child process of Node 20 parses all root certificates first.
+  // With extra authorities, each child process has to parse them first.
   const env = { NODE_EXTRA_CA_CERTS: '' };
   const modules = include === ISOLATED ? { setupFiles: [setupFile('property-seed')] } : sharedModules;
   // The hook of the first file runs last, so a failure of the guard skips no other cleanup.

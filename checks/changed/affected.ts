@@ -8,7 +8,7 @@ const REFERENCE = /(?<=')(\.\.?\/[^'\n]*\.m?[jt]s|(?<=(from |import\()')@?quorat
 const TYPE_IMPORT = /^(import|export) type [^;]*? from '.*';$/gm;
 /** The files on which every test depends. */
 const SETTINGS =
-  /(vitest\.config\.ts|pnpm-lock\.yaml|(from-source|source-hooks|source-build|bundle-sources|cache)\.mjs|harness.(stack-traces|storage-sweep|subscribers)\.ts)$/;
+  /(vitest\.config\.ts|pnpm-lock\.yaml|(from-source|source-hooks|source-build|bundle-sources|cache)\.mjs|harness.(stack-traces|subscribers)\.ts)$/;
 /** The files that tests read instead of importing them, and the folder of those tests. */
 const FIXTURE = /^(.*[\\/](?:packages[\\/][\w-]+[\\/]test|checks[\\/]repository))[\\/].*(?<!\.ts)$/;
 

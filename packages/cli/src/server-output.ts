@@ -13,7 +13,7 @@ const RETRY_MS = 50;
 export function serverOutput(): Pick<Io, 'stdout' | 'stderr'> {
   // A console of Windows needs Node's own stream, and `fstat` may fail for an inherited handle.
   if (!system().hasPlainOutput) return process;
-  // After a stat of a pipe without `bigint`, Node 20 skips the links in the next module's path.
+  // After a stat of a pipe without `bigint`, Node 26.0 skips links in the next module's path.
   const [out, err] = [fstatSync(1, { bigint: true }), fstatSync(2, { bigint: true })];
   const stdout = outputOf(process.stdout);
   // Lines for one file share a queue, so that they keep their order.

@@ -11,7 +11,6 @@ export { bufferPools } from './platform/buffer-pools.js';
 export { diagnosticsChannel, tracingChannel } from './platform/diagnostics.js';
 export { type PlatformFile, type PlatformFiles, platformFiles } from './platform/files.js';
 export { logTo } from './platform/log-to.js';
-export { allowManyListeners } from './platform/many-listeners.js';
 export { nextTick } from './platform/next-tick.js';
 export { mayBeOpenElsewhere, onceClosed } from './platform/open-elsewhere.js';
 export { Pacer } from './platform/pacer.js';

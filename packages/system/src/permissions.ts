@@ -31,9 +31,6 @@ export function checkPermissions(directory: string, others: readonly Scope[] = [
 }
 
 function isAllowed(scope: Scope): boolean {
-  const flag = FLAGS[scope];
   // A Node that lacks a flag does not restrict its scope.
-  if (process.permission.has(scope) || !process.allowedNodeEnvironmentFlags.has(flag)) return true;
-  // Node 20 has this flag, but no scope for it.
-  return scope === 'addon' && [...process.execArgv, ...(process.env['NODE_OPTIONS']?.split(' ') ?? [])].includes(flag);
+  return process.permission.has(scope) || !process.allowedNodeEnvironmentFlags.has(FLAGS[scope]);
 }

@@ -1,6 +1,6 @@
 /**
- * After a `statSync` of a socket without `bigint`, Node 20 resolves no symbolic link in the path of
- * the next module. A package that pnpm has installed then misses its dependencies.
+ * After a `statSync` of a socket without `bigint`, Node 26.0 resolves no symbolic link in the path
+ * of the next module. A package that pnpm has installed then misses its dependencies.
  */
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

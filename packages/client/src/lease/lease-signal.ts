@@ -2,7 +2,6 @@
  * The lease of a session as an AbortSignal. A program can bind everything to it that depends on the
  * session.
  */
-import { allowManyListeners } from '@quorate/ports/internal';
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
 import { checkedController } from './checked-signal.js';
 import { watchListeners } from './listened-signal.js';
@@ -41,7 +40,6 @@ export class LeaseSignal {
   /** Returns a controller whose signal may have any number of the application's listeners. */
   #newController(): AbortController {
     const controller = checkedController(this.#keeper.keep);
-    allowManyListeners(controller.signal);
     watchListeners(controller.signal, (hasListeners) => {
       if (controller === this.#controller) this.#keeper.setGuarding(hasListeners);
     });

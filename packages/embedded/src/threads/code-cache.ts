@@ -33,9 +33,7 @@ export const LOADER = `{
 
 /** Returns undefined without a quick cache, or if the script has an import, which `vm` refuses. */
 export async function cachedProgram(script: string): Promise<CachedProgram | undefined> {
-  // Node 20 has no compile cache.
-  const modules = process.getBuiltinModule('node:module') as { getCompileCacheDir?(): string | undefined };
-  const folder = isBunOrDeno ? undefined : modules.getCompileCacheDir?.();
+  const folder = isBunOrDeno ? undefined : process.getBuiltinModule('node:module').getCompileCacheDir();
   if (folder === undefined || script.includes('import(')) return undefined;
   const code = `((require) => {${script}\n})`;
   // V8 compares only the length of the source, and does not check the data. Damage could crash it.

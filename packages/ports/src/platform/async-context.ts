@@ -26,12 +26,12 @@ const Context =
     }
   };
 
-/** The names of the symbols under which a resource has its stores: before Node 24, and since. */
+/** The symbols of a resource's stores. Node has the first under `--no-async-context-frame`. */
 const STORE_KEYS: readonly unknown[] = ['kResourceStore', 'context_frame'];
 
 /**
  * Returns a function that calls `callback` in the context of this call. Each call gets a copy,
- * because before Node 24 `enterWith` changes the resource in which it is called.
+ * because without context frames `enterWith` changes the resource in which it is called.
  */
 export function bindContext<Args extends readonly unknown[], R>(callback: (...args: Args) => R): (...args: Args) => R {
   if (Context === undefined) return callback;

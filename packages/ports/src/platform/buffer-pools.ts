@@ -2,7 +2,7 @@
 import { platform } from './platform.js';
 
 interface Threads {
-  /** Exists from Node 21 on. */
+  /** Other runtimes than Node may lack it. */
   isMarkedAsUntransferable?(object: object): boolean;
 }
 

@@ -23,7 +23,7 @@ interface Platform {
     allocUnsafe(size: number): Uint8Array;
     from(buffer: ArrayBuffer, byteOffset?: number, length?: number): Uint8Array;
   };
-  /** Exists from Node 24 on. */
+  /** Older browsers lack it. */
   readonly Float16Array?: Float32ArrayConstructor;
 }
 

@@ -21,7 +21,7 @@ export class TimeZone {
 
   /** @throws RangeError if there is no such zone. */
   constructor(timeZone: string) {
-    // UTC spares the process loading the data of `Intl`, which knows no offsets in Node 20.
+    // UTC and an offset spare the process loading the data of `Intl`.
     const minutes = timeZone === 'UTC' ? 0 : offsetMinutesOf(timeZone);
     this.#offsetAt = minutes === undefined ? offsetsOf(timeZone) : () => minutes * 60_000;
   }

@@ -9,8 +9,8 @@ const PLAIN_BLOCK_BYTES_MAX = 4_096;
 
 const STAT_TIMEOUT_MS = 2_000;
 
-/** Node 20 leaves out `frsize`. */
-type Counts = fs.StatsFs & { readonly frsize?: number };
+/** Node 26.0 leaves out `frsize`. */
+type Counts = Omit<fs.StatsFs, 'frsize'> & { readonly frsize?: number };
 
 export class Volume {
   readonly #directory: string;

@@ -49,12 +49,12 @@ interface Resizable extends ArrayBuffer {
 const ELEMENT_BYTES_MAX = 8;
 
 /**
- * The length of a pool in Node 20, which cannot tell a pool from another buffer of that length. So
- * that replicas agree, every runtime takes such a buffer for a pool.
+ * The length that stored commands and states take for a pool. Some runtimes cannot tell a pool from
+ * another buffer of that length. So that replicas agree, every runtime takes such a buffer for one.
  */
 const POOL_BYTES = 8 * 1024;
 
-/** A `Buffer` within a larger pool, to which Node 20 would have given a buffer of its own. */
+/** A `Buffer` within a larger pool, which is too large for a pool of `POOL_BYTES`. */
 interface Block extends Span {
   readonly number: number;
 }

@@ -1,6 +1,6 @@
 /** The way of a task's result from its worker to the calls of `run` that wait for it. */
 import { type StandardSchema, unlessAborted, validate, withSignals } from '@quorate/client/internal';
-import { allowManyListeners, Backlog } from '@quorate/ports/internal';
+import { Backlog } from '@quorate/ports/internal';
 import { formatSessionId } from '@quorate/protocol/internal';
 import { fullError, jsonOf, outputOf, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
@@ -32,7 +32,6 @@ export class Results {
     this.#context = context;
     this.#group = group;
     this.#backlog = new Backlog(context.sessions.clock);
-    allowManyListeners(this.#closing.signal);
     // If that fails, the machine drops the results after their lifetime.
     this.#ended = new TurnBatch(context.atEndOfTurn, (waiters) => {
       while (waiters.length > 0) group.replica.submit('stopWaiting', waiters.splice(-STEP_ENTRIES)).catch(() => {});

@@ -60,7 +60,7 @@ export async function listenOwned(server: Server, path: string): Promise<OwnSock
   // A socket that is bound keeps its inode, so no other file can get that number.
   const isAt = (where = path): boolean => isSameFile(where, own);
   // But a mount that numbers paths gives it to a socket that its other side has put there.
-  // After a stat of a socket without `bigint`, Node 20 skips the links in the next module's path.
+  // After a stat of a socket without `bigint`, Node 26.0 skips links in the next module's path.
   const madeAtNs = (): bigint | undefined => ignoringErrors(() => statSync(path, { bigint: true }).mtimeNs);
   const ownNs = madeAtNs();
   return {

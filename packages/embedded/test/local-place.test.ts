@@ -91,7 +91,11 @@ test('the thread of file: keeps its code in a compile cache that is not read-onl
     await place.close();
     expect(errors).toEqual([]);
   };
-  const saved = (): string[] => readdirSync(cache).map((name) => join(cache, name));
+  // Node keeps a folder of its own there.
+  const saved = (): string[] =>
+    readdirSync(cache)
+      .filter((name) => name.startsWith('quorate-'))
+      .map((name) => join(cache, name));
   const isIntact = (bytes: Buffer): boolean => createHash('sha256').update(bytes.subarray(32)).digest().equals(bytes.subarray(0, 32));
   // A busy computer may give the cache up for one start.
   const liveUntilSaved = async (): Promise<void> => {

@@ -137,7 +137,10 @@ test('beyond 100,000 calls, or 1,000 limiters, run rejects at once', async () =>
   ask.mockRestore();
   // The other calls are copies of the first, because their promises would take seconds.
   for (let count = 1; count < 100_000; count++) permits.ask(call);
-  await expect(here.run(ignore)).rejects.toMatchObject({ code: 'FULL', message: expect.stringContaining('await some, or use a queue') });
+  await expect(world.settled(here.run(ignore))).rejects.toMatchObject({
+    code: 'FULL',
+    message: expect.stringContaining('await some, or use a queue'),
+  });
   await world.settled(one.coordinator.close({ timeoutMs: 0 }));
   const replica = { current: undefined, problem: undefined, ready: async () => {}, close: async () => {} };
   const leave = async (): Promise<void> => {};

@@ -33,7 +33,9 @@ export const LOADER = `{
 
 /** Returns undefined without a quick cache, or if the script has an import, which `vm` refuses. */
 export async function cachedProgram(script: string): Promise<CachedProgram | undefined> {
-  const folder = isBunOrDeno ? undefined : process.getBuiltinModule('node:module').getCompileCacheDir();
+  // A guest runs this only when it takes over. That is too late to fail on a Node that is too old.
+  const modules = process.getBuiltinModule('node:module') as { getCompileCacheDir?(): string | undefined };
+  const folder = isBunOrDeno ? undefined : modules.getCompileCacheDir?.();
   if (folder === undefined || script.includes('import(')) return undefined;
   const code = `((require) => {${script}\n})`;
   // V8 compares only the length of the source, and does not check the data. Damage could crash it.

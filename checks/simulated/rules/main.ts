@@ -65,11 +65,12 @@ class Runner {
   static async start(): Promise<Runner> {
     const texts = new Map<string, string>();
     const vitest = await createVitest(
-      'test',
       {
         config: false,
         root: ROOT,
         watch: false,
+        // The cache would give a later mutant the modules of the first.
+        fsModuleCache: false,
         pool: 'threads',
         maxWorkers: 1,
         reporters: [{}],

@@ -71,10 +71,14 @@ export class Site {
   }
 }
 
-/** Prints an instance's memory, and checks it against a share of its limit and the footprint. */
-export async function checkCost(stage: string, instance: Instance, shareMax = 1): Promise<void> {
+/**
+ * Prints an instance's memory, and checks it against a share of its limit and the footprint.
+ *
+ * @param otherMib the heap of things that have a budget of their own.
+ */
+export async function checkCost(stage: string, instance: Instance, shareMax = 1, otherMib = 0): Promise<void> {
   const { footprintMib, heapMib, peakMib, containerMib } = await instance.call('cost');
   console.log(`  ${stage}: footprint ${footprintMib} MiB, heap ${heapMib} MiB, at most ${peakMib} MiB resident`);
   assert.ok(peakMib < shareMax * containerMib, `the process has outgrown ${shareMax * containerMib} MiB`);
-  assert.ok(footprintMib === 0 || heapMib < 1.1 * footprintMib + 16, 'the footprint is below the real heap');
+  assert.ok(footprintMib === 0 || heapMib < 1.1 * footprintMib + otherMib + 16, 'the footprint is below the real heap');
 }

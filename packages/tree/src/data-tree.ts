@@ -28,7 +28,8 @@ import { builtInZnodes } from './built-in-znodes.js';
 import { DigestUpkeep } from './digest-upkeep.js';
 import { PageLoader } from './page-loader.js';
 import { encodePages } from './page-snapshot.js';
-import type { PieceReader } from './piece-reader.js';
+import { PieceReader } from './piece-reader.js';
+import { PieceWindow } from './piece-window.js';
 import { quotasOver, recountStats, usageBelow } from './quota-stats.js';
 import { agree, formatDigest, type PersistedStat, type StatSlot, statSlot, TreeDigest } from './tree-digest.js';
 import { type DecodedTree, decodeTree, encodePieces } from './tree-snapshot.js';
@@ -496,12 +497,12 @@ export class DataTree {
    */
   static deserialize(bytes: Uint8Array, options?: DataTreeOptions): DataTree {
     if (!ArrayBuffer.isView(bytes)) refuse('bytes', 'one Uint8Array with all pieces of the snapshot', bytes);
-    return finish(DataTree.deserializeInSteps(bytes, options));
+    return finish(DataTree.deserializeInSteps(new PieceReader([bytes]), options));
   }
 
   /** @internal Does the work of `deserialize` in short steps. */
-  static *deserializeInSteps(bytes: Uint8Array, options: DataTreeOptions = {}): Steps<DataTree> {
-    return yield* DataTree.of(yield* decodeTree(bytes, options), options, { sum: new TreeDigest(), rebuilds: true });
+  static *deserializeInSteps(input: PieceReader, options: DataTreeOptions = {}): Steps<DataTree> {
+    return yield* DataTree.of(yield* decodeTree(new PieceWindow(input), options), options, { sum: new TreeDigest(), rebuilds: true });
   }
 
   /**

@@ -52,7 +52,8 @@ export class PieceReader {
     return (this.pieces[this.index]?.length ?? 0) - this.at;
   }
 
-  private fill(bytes: Uint8Array): void {
+  /** Reads as many bytes as the array has. So many must be left. */
+  fill(bytes: Uint8Array): void {
     for (let filled = 0; filled < bytes.length;) {
       const part = this.fromPiece(Math.min(bytes.length - filled, this.leftInPiece));
       bytes.set(part, filled);

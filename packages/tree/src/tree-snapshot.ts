@@ -23,7 +23,7 @@
  */
 import {
   type Acl,
-  JuteReader,
+  type JuteReader,
   JuteWriter,
   OPEN_ACL_UNSAFE,
   ProtocolError,
@@ -36,6 +36,7 @@ import {
 } from '@quorate/protocol/internal';
 import { BUILT_IN_PATHS, isBuiltIn } from './built-in-znodes.js';
 import { NO_OWNER } from './ephemeral-index.js';
+import type { PieceWindow } from './piece-window.js';
 import { endsStep } from './steps.js';
 import { Int, Long, NO_NODE, type NodeHandle, ROOT, type ZnodePages } from './znode-pages.js';
 import { type StoreImage, type StoreLayout, ZnodeStore } from './znode-store.js';
@@ -86,19 +87,21 @@ export interface DecodedTree extends Moment {
  *
  * @throws ProtocolError if the bytes do not encode a tree.
  */
-export function* decodeTree(bytes: Uint8Array, layout?: StoreLayout): Steps<DecodedTree> {
-  // The reader need not copy buffers, because the store copies the data that it gets.
-  const reader = JuteReader.sharing(bytes);
-  const format = reader.int();
+export function* decodeTree(input: PieceWindow, layout?: StoreLayout): Steps<DecodedTree> {
+  const format = input.read(readInt);
   check(format === FORMAT_VERSION || format === FORMAT_VERSION_WITHOUT_DIGEST, 'its version is 1 or 2');
-  const lastZxid = reader.zxid();
+  const lastZxid = input.read((reader) => reader.zxid());
   check(lastZxid >= 0, 'the zxid of a snapshot is not negative');
-  const lists = reader.vector(readAclList, 4);
-  const store = yield* readZnodes(reader, lists, layout);
-  yield* readEphemerals(reader, store);
-  const digest = format === FORMAT_VERSION ? readDigest(reader) : undefined;
-  reader.finish();
+  const lists = input.read((reader) => reader.vector(readAclList, 4));
+  const store = yield* readZnodes(input, lists, layout);
+  yield* readEphemerals(input, store);
+  const digest = format === FORMAT_VERSION ? input.read(readDigest) : undefined;
+  input.finish();
   return { store, lastZxid, digest };
+}
+
+function readInt(reader: JuteReader): number {
+  return reader.int();
 }
 
 /** Reads the digest of a tree; undefined if the tree kept none. */
@@ -199,10 +202,10 @@ function* writeEphemerals(
 /**
  * Reads all znodes. A new store takes its rows in order, so the handle of a znode is its position.
  */
-function* readZnodes(reader: JuteReader, lists: readonly (readonly Acl[])[], layout: StoreLayout | undefined): Steps<ZnodeStore> {
+function* readZnodes(input: PieceWindow, lists: readonly (readonly Acl[])[], layout: StoreLayout | undefined): Steps<ZnodeStore> {
   const store = new ZnodeStore(OPEN_ACL_UNSAFE, layout);
   const { rows } = store;
-  const count = reader.int();
+  const count = input.read(readInt);
   let previous = ROOT;
   let previousDepth = 0;
   /**
@@ -211,10 +214,9 @@ function* readZnodes(reader: JuteReader, lists: readonly (readonly Acl[])[], lay
    */
   const pathLengths = [0];
   for (let position = 0; position < count; position++) {
-    const depth = reader.int();
-    const name = reader.string();
-    const data = reader.buffer();
-    const acl = lists[reader.int()];
+    // The store copies the data before the next read.
+    const { depth, name, data, list } = input.read(readZnodeHead);
+    const acl = lists[list];
     check(acl !== undefined, 'a znode names a list of the snapshot');
     let node = ROOT;
     if (position === 0) {
@@ -232,13 +234,17 @@ function* readZnodes(reader: JuteReader, lists: readonly (readonly Acl[])[], lay
       check(store.findChild(parent, name) === undefined, 'a path occurs once');
       node = store.insertChild(parent, { path: name, nameAt: 0, pathLength, data, acl });
     }
-    readNumbers(reader, rows, node);
+    input.read((reader) => readNumbers(reader, rows, node));
     previous = node;
     previousDepth = depth;
     if (endsStep(position + 1)) yield;
   }
   for (const path of BUILT_IN_PATHS) check(store.find(path) !== undefined, 'a tree has its built-in znodes');
   return store;
+}
+
+function readZnodeHead(reader: JuteReader): { depth: number; name: string; data: Uint8Array | null; list: number } {
+  return { depth: reader.int(), name: reader.string(), data: reader.buffer(), list: reader.int() };
 }
 
 function readNumbers(reader: JuteReader, rows: ZnodePages, node: NodeHandle): void {
@@ -252,14 +258,14 @@ function readNumbers(reader: JuteReader, rows: ZnodePages, node: NodeHandle): vo
   rows.setInt(node, Int.aversion, reader.int());
 }
 
-function* readEphemerals(reader: JuteReader, store: ZnodeStore): Steps<void> {
-  const owners = reader.int();
+function* readEphemerals(input: PieceWindow, store: ZnodeStore): Steps<void> {
+  const owners = input.read(readInt);
   check(owners >= 0, 'a count is not negative');
   let count = 0;
   for (let index = 0; index < owners; index++) {
-    const owner = reader.long();
+    const owner = input.read((reader) => reader.long());
     check(owner !== 0n && store.ephemerals.nodesOf(owner) === undefined, 'an owner occurs once');
-    const positions = reader.vector((list) => list.int(), 4);
+    const positions = input.read((reader) => reader.vector(readInt, 4));
     check(positions.length > 0, 'an owner in the list has an ephemeral');
     for (const position of positions) {
       ownChecked(store, position as NodeHandle, owner);

@@ -82,7 +82,7 @@ test('a large tree is read in many steps, and uses its blobs where they lie', ()
   const pieces = [...tree.pages()];
   expect(Math.max(...pieces.map(({ length }) => length))).toBeLessThanOrEqual(64 * 1024);
   expect([...DataTree.readPages(new PieceReader(pieces), {}, true)].length).toBeGreaterThan(40);
-  expect([...DataTree.deserializeInSteps(tree.serialize())].length).toBeGreaterThan(40);
+  expect([...DataTree.deserializeInSteps(new PieceReader([tree.serialize()]))].length).toBeGreaterThan(40);
   const copy = read(pieces);
   expect(Buffer.compare(copy.serialize(), tree.serialize())).toBe(0);
   expect(pieces.map(({ buffer }) => buffer).includes(copy.data(copy.find('/n5000') as never)?.buffer as ArrayBuffer)).toBe(true);

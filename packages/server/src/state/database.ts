@@ -218,9 +218,7 @@ export class Database {
     const sessionBytes = input.int();
     if (sessionBytes === -1) throw new ProtocolError('BAD_VALUE', 'the snapshot has no session table');
     const sessions = input.bytes(sessionBytes);
-    const tree = yield* hasPages
-      ? DataTree.readPages(input, options, trustsDigests)
-      : DataTree.deserializeInSteps(yield* input.rest(), options);
+    const tree = yield* hasPages ? DataTree.readPages(input, options, trustsDigests) : DataTree.deserializeInSteps(input, options);
     const fuzzy = version === FORMAT_VERSION_FUZZY || version === FORMAT_VERSION_PAGES_FUZZY;
     const database = new Database(tree, SessionTable.deserialize(sessions), { fuzzy });
     database.config = config;

@@ -51,25 +51,22 @@ const methods: Readonly<Record<string, Method>> = {
   },
 };
 
-/** The methods as properties that comparisons, copies and messages to workers do not see. */
-const properties = Object.entries(methods).map(([name, value]) => [name, { value, writable: true, configurable: true }] as const);
-
-/** Adds the methods to an array, which stays a plain `Uint8Array`. That takes a microsecond. */
+/** Gives a plain array the methods. To define them on each array would take microseconds. */
 export function readable(bytes: Uint8Array): ReadableBytes {
-  for (const [name, property] of properties) Object.defineProperty(bytes, name, property);
-  return bytes as ReadableBytes;
+  return Object.setPrototypeOf(bytes, ReadableArray.prototype);
 }
 
 /**
- * An array that inherits the methods, and so costs no more than a plain one. It is for paths on
- * which a microsecond counts. Its `constructor` is `Uint8Array`, by which libraries know bytes.
+ * An array that inherits the methods. Its `constructor` is `Uint8Array`, by which comparisons,
+ * machines and libraries know bytes.
  */
 export class ReadableArray extends Uint8Array {
   /** True if the bytes came as a Node Buffer. It is private, so that no comparison sees it. */
   #wasBuffer = false;
 
   static {
-    Reflect.deleteProperty(readable(ReadableArray.prototype), 'constructor');
+    for (const [name, value] of Object.entries({ ...methods, constructor: Uint8Array }))
+      Object.defineProperty(ReadableArray.prototype, name, { value, writable: true, configurable: true });
   }
 
   static wasBuffer(bytes: Uint8Array): boolean {
@@ -92,7 +89,7 @@ function keepingMethods(name: 'subarray' | 'slice' | 'filter' | 'map'): Method {
   const plain = Uint8Array.prototype[name] as Method;
   return function (...args) {
     const result = plain.apply(this, args) as Uint8Array;
-    if (!(this instanceof ReadableArray)) return readable(result);
+    if (!ReadableArray.wasBuffer(this)) return readable(result);
     return ReadableArray.madeFrom(this, new ReadableArray(result.buffer as ArrayBuffer, result.byteOffset, result.length));
   };
 }

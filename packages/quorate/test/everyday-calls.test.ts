@@ -1,4 +1,5 @@
 /** Everyday needs: parents, data as text, results as JSON, helpful errors, and a new session. */
+import { isDeepStrictEqual } from 'node:util';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type Client, CreateMode, Ensemble, forEachSession } from '../src/index.js';
 
@@ -54,7 +55,7 @@ describe('a result', () => {
     expect(JSON.parse(JSON.stringify(stat))).toEqual({ ...stat, ephemeralOwner: '0' });
     // The text methods are invisible to copies and to strict comparisons, which check prototypes.
     expect(data).toStrictEqual(new TextEncoder().encode('für'));
-    expect(Object.getPrototypeOf(data)).toBe(Uint8Array.prototype);
+    expect(isDeepStrictEqual(data, new TextEncoder().encode('für'))).toBe(true);
     expect(structuredClone({ data, stat })).toStrictEqual({ data, stat });
   });
 

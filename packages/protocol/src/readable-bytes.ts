@@ -51,22 +51,28 @@ const methods: Readonly<Record<string, Method>> = {
   },
 };
 
-/** Gives a plain array the methods. To define them on each array would take microseconds. */
+/** The methods as properties that comparisons, copies and messages to workers do not see. */
+const properties = Object.entries(methods).map(([name, value]) => [name, { value, writable: true, configurable: true }] as const);
+
+/**
+ * Adds the methods to an array, which stays a plain `Uint8Array`. That takes two microseconds. A
+ * prototype would be quicker, but libraries that compare prototypes would call equal bytes unequal.
+ */
 export function readable(bytes: Uint8Array): ReadableBytes {
-  return Object.setPrototypeOf(bytes, ReadableArray.prototype);
+  for (const [name, property] of properties) Object.defineProperty(bytes, name, property);
+  return bytes as ReadableBytes;
 }
 
 /**
- * An array that inherits the methods. Its `constructor` is `Uint8Array`, by which comparisons,
- * machines and libraries know bytes.
+ * An array that inherits the methods, and so costs no more than a plain one. It is for paths on
+ * which a microsecond counts. Its `constructor` is `Uint8Array`, by which libraries know bytes.
  */
 export class ReadableArray extends Uint8Array {
   /** True if the bytes came as a Node Buffer. It is private, so that no comparison sees it. */
   #wasBuffer = false;
 
   static {
-    for (const [name, value] of Object.entries({ ...methods, constructor: Uint8Array }))
-      Object.defineProperty(ReadableArray.prototype, name, { value, writable: true, configurable: true });
+    Reflect.deleteProperty(readable(ReadableArray.prototype), 'constructor');
   }
 
   static wasBuffer(bytes: Uint8Array): boolean {
@@ -89,7 +95,7 @@ function keepingMethods(name: 'subarray' | 'slice' | 'filter' | 'map'): Method {
   const plain = Uint8Array.prototype[name] as Method;
   return function (...args) {
     const result = plain.apply(this, args) as Uint8Array;
-    if (!ReadableArray.wasBuffer(this)) return readable(result);
+    if (!(this instanceof ReadableArray)) return readable(result);
     return ReadableArray.madeFrom(this, new ReadableArray(result.buffer as ArrayBuffer, result.byteOffset, result.length));
   };
 }

@@ -1,4 +1,3 @@
-import assert from 'node:assert';
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { ReadableArray, type ReadableBytes, readable } from '../src/readable-bytes.js';
@@ -58,8 +57,6 @@ describe.each<[string, (text: string) => ReadableBytes]>([
     const bytes = make('ab');
     bytes.slice(1).fill(0);
     expect(bytes).toStrictEqual(Uint8Array.of(97, 98));
-    assert.deepStrictEqual(bytes, Uint8Array.of(97, 98));
-    expect(Object.getOwnPropertyNames(bytes)).toEqual(['0', '1']);
     expect(structuredClone(bytes.slice(1))).toStrictEqual(Uint8Array.of(98));
   });
 });

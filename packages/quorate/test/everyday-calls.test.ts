@@ -1,5 +1,4 @@
 /** Everyday needs: parents, data as text, results as JSON, helpful errors, and a new session. */
-import { isDeepStrictEqual } from 'node:util';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type Client, CreateMode, Ensemble, forEachSession } from '../src/index.js';
 
@@ -55,7 +54,7 @@ describe('a result', () => {
     expect(JSON.parse(JSON.stringify(stat))).toEqual({ ...stat, ephemeralOwner: '0' });
     // The text methods are invisible to copies and to strict comparisons, which check prototypes.
     expect(data).toStrictEqual(new TextEncoder().encode('für'));
-    expect(isDeepStrictEqual(data, new TextEncoder().encode('für'))).toBe(true);
+    expect(Object.getPrototypeOf(data)).toBe(Uint8Array.prototype);
     expect(structuredClone({ data, stat })).toStrictEqual({ data, stat });
   });
 

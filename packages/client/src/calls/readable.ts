@@ -1,7 +1,7 @@
 /**
  * Makes results readable by `data.toString('utf8')` and `JSON.stringify`, which people try first.
  *
- * Data stay `Uint8Array`s, and a Stat stays a plain object with a bigint. The added methods
+ * Data stay plain `Uint8Array`s, and a Stat stays a plain object with a bigint. The added methods
  * are not enumerable. So comparisons, copies and messages to workers do not see them.
  */
 import { hex, type ReadableBytes, readable, type Stat } from '@quorate/protocol/internal';

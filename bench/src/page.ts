@@ -20,7 +20,8 @@ const NODE = '26';
 /** Without one of these, a benchmark would leave out its peer, and the page would lack rows. */
 const PEERS = [
   'zookeeper',
-  'default-jre-headless',
+  'default-jdk-headless',
+  'libcurator-recipes-java',
   'redis-server',
   'nats-server',
   'golang-go',
@@ -41,7 +42,7 @@ const YOUNG_LOCKS = 'compare locks --locks redlock,coordinator --rounds 1 --ms 2
 /** The arguments of `npm run bench` for each section. */
 const SECTIONS: Readonly<Record<string, readonly string[]>> = {
   process: ['boot ensemble', `compare embedded idle ${RELEASE} --rounds 5 --warmup-ms 3000`],
-  zab: ['zab --peers'],
+  zab: ['zab --peers', 'compare zab --rounds 5'],
   medium: [`compare medium ${USUAL}`],
   zookeeper: [
     `compare writes --peer zookeeper ${RELEASE} ${USUAL}`,
@@ -56,6 +57,7 @@ const SECTIONS: Readonly<Record<string, readonly string[]>> = {
     `compare locks --locks redlock,coordinator,lockfile,file ${RELEASE} --rounds 7 --ms 600 --warmup-ms 2000`,
     ...Array.from({ length: 3 }, () => YOUNG_LOCKS),
   ],
+  recipes: ['compare recipes --rounds 5'],
   queues: [
     `compare tasks --rows rate,start --queues bullmq,file,three ${RELEASE} --rounds 5 --warmup-ms 3000`,
     'compare tasks --rows backlog,two,twenty,script,busy --rounds 5 --warmup-ms 3000',
@@ -63,6 +65,7 @@ const SECTIONS: Readonly<Record<string, readonly string[]>> = {
   machines: ['machines:rates machines:waits:3 --peers --mb 10,100'],
   coordinator: [`compare weight ${RELEASE} --rounds 5`],
   memory: ['tree', 'compare sessions million --peer zookeeper --rounds 3 --warmup-ms 3000'],
+  scale: ['scale'],
 };
 
 async function page(): Promise<boolean> {

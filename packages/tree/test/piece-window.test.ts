@@ -52,3 +52,9 @@ test.each([
   const arrays = new Set(Array.from({ length: 20 }, () => input.read((reader) => reader.buffer())?.buffer));
   expect([...arrays].map((array) => array?.byteLength)).toEqual([arrayBytesMax]);
 });
+
+test('refuses a further byte just behind the window', () => {
+  const input = windowOver(new Uint8Array(5), 5, 4);
+  input.read((reader) => reader.int());
+  expect(() => input.finish()).toThrow(ProtocolError);
+});

@@ -3,7 +3,7 @@ import { makeZxid, type Zxid } from '@quorate/protocol';
 import type { Message, Notification } from '@quorate/zab';
 import { describe, expect, test } from 'vitest';
 import { TestEnsemble } from './ensemble.js';
-import { image, joinAs, run, serving } from './scenes.js';
+import { image, joinAs, run, serving, snapshotAt } from './scenes.js';
 
 function notify(ensemble: TestEnsemble, to: number, from: number, told: Pick<Notification, 'state' | 'vote'>): void {
   const { electionEpoch } = ensemble.peer(to).state;
@@ -57,6 +57,44 @@ describe('an Apache follower', () => {
     ensemble.run();
     notify(ensemble, 3, 2, LOOKING);
     expect(join(ensemble, 3, makeZxid(0, 0), {})).toMatchObject({ message: { type: 'DIFF' } });
+  });
+});
+
+describe('a leader whose snapshot is from Apache, and ends at counter 0', () => {
+  const snapshot = { ...snapshotAt(1), zxid: makeZxid(2, 0) };
+
+  test.each([
+    ['the same last txn', ['b']],
+    ['one txn less', ['b', 'c']],
+  ])('forms a quorum with a server that got that epoch as txns, and has %s', (_, txns) => {
+    const ensemble = new TestEnsemble([1, 2, 3]);
+    ensemble.start(2, image(2, run(1, 1, 'a'), run(2, 1, 'b')));
+    ensemble.start(3, { ...image(2, run(2, 1, ...txns)), snapshot });
+    expect(ensemble.elect()).toBe(3);
+    ensemble.run();
+    expect(ensemble.peer(2).status.serving).toBe(true);
+    expect(ensemble.delivered(2)).toEqual(ensemble.delivered(3));
+    expect(ensemble.delivered(2)).toHaveLength(1 + txns.length);
+  });
+
+  test('gives that snapshot to a server that lacks the epoch', () => {
+    const ensemble = new TestEnsemble([1, 2, 3]);
+    ensemble.start(2, image(1, run(1, 1, 'a', 'never committed')));
+    // The application of these tests names a snapshot after the last zxid in it.
+    const pieces = [new Uint8Array(Float64Array.of(makeZxid(1, 1), snapshot.zxid).buffer)];
+    ensemble.start(3, { ...image(2, run(2, 1, 'b')), snapshot: { ...snapshot, pieces } });
+    ensemble.elect();
+    ensemble.run();
+    expect(ensemble.delivered(2)).toEqual([makeZxid(1, 1), snapshot.zxid, makeZxid(2, 1)]);
+  });
+
+  test('follows a server that got that epoch as txns', () => {
+    const ensemble = new TestEnsemble([1, 2, 3]);
+    ensemble.start(2, { ...image(2, run(2, 1, 'b')), snapshot });
+    ensemble.start(3, image(2, run(1, 1, 'a'), run(2, 1, 'b')));
+    expect(ensemble.elect()).toBe(3);
+    ensemble.run();
+    expect(ensemble.delivered(2)).toEqual([makeZxid(1, 1), makeZxid(2, 1)]);
   });
 });
 

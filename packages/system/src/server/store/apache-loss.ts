@@ -1,11 +1,11 @@
-/** Keeps the writes that an Apache leader has lost. The server refuses it until a restart. */
+/** Keeps the writes that an Apache leader has lost. The running server refuses that leader. */
 import type { Zxid } from '@quorate/protocol';
 import type { Server } from '@quorate/server';
 import type { Logger } from '../../logging/logger.js';
 import type { LastCopy } from '../../store/last-copy.js';
 
-const LOSS = 'an Apache leader has lost acknowledged writes, and this server refuses to follow until it is restarted';
-const GUIDE = `see "If Apache's servers lose writes" in docs/operating/from-apache.md`;
+const LOSS = 'an Apache leader has lost acknowledged writes, and this server refuses to follow';
+const GUIDE = `A restart alone can leave a wrong tree: see "If Apache's servers lose writes" in docs/operating/from-apache.md`;
 
 export class ApacheLoss {
   /** The number of losses that were found. */
@@ -26,10 +26,10 @@ export class ApacheLoss {
     if (!holdsLostTxns || lastZxid === this.#zxid) return;
     this.#zxid = lastZxid;
     this.count++;
-    if (this.#lastCopy === undefined) return log.warn({ sid }, `${LOSS}. It has them only in memory: ${GUIDE}`);
+    if (this.#lastCopy === undefined) return log.warn({ sid }, `${LOSS}. It has them only in memory. ${GUIDE}`);
     this.#lastCopy.keep().then(
-      (folder) => log.warn({ sid, folder }, `${LOSS}. It has saved its tree in ${folder}: ${GUIDE}`),
-      (err: unknown) => log.warn({ sid, err }, `${LOSS}. It cannot save them, so copy its dataDir before a restart: ${GUIDE}`),
+      (folder) => log.warn({ sid, folder }, `${LOSS}. It has saved its tree in ${folder}. ${GUIDE}`),
+      (err: unknown) => log.warn({ sid, err }, `${LOSS}. It cannot save them, so copy its dataDir first. ${GUIDE}`),
     );
   }
 }

@@ -160,12 +160,14 @@ export class Member implements Application, QuickRestart {
    * Replaces the state with a snapshot. The server cannot tell which watches should fire, so it
    * closes its connections. Clients catch up through setWatches when they reconnect.
    */
-  *restoreInSteps(pieces: readonly Uint8Array[], zxid: Zxid): Steps<void> {
-    const database = yield* Database.load({ pieces, zxid }, this.#options.tree, true);
+  *restoreInSteps(pieces: readonly Uint8Array[], zxid: Zxid, free?: (piece: Uint8Array) => void): Steps<void> {
+    // This comes first, because loading frees the pieces.
+    const recorded = this.#options.reconfig?.enabled === true ? Database.configOf({ pieces, zxid }, true) : undefined;
+    const database = yield* Database.load({ pieces, zxid }, this.#options.tree, true, free);
+    database.config ??= recorded;
     const { config } = this.#database;
     this.front.during(() => {
       this.#database = database;
-      if (this.#options.reconfig?.enabled === true) this.#database.config ??= Database.configOf({ pieces, zxid }, true);
       this.watches.reset(this.#database.tree);
       this.front.onRestored();
     });

@@ -11,9 +11,16 @@ export class PieceReader {
   private index = 0;
   /** The offset of the next byte in the piece at `index`. */
   private at = 0;
+  /** The index of the last piece of which `bytes` has returned a view. */
+  private lentIndex = -1;
+  private readonly free: ((piece: Uint8Array) => void) | undefined;
 
-  /** @param pieces bytes that never change. */
-  constructor(pieces: readonly Uint8Array[]) {
+  /**
+   * @param pieces bytes that never change.
+   * @param free called with each piece that was read to its end, if no view of it was returned.
+   */
+  constructor(pieces: readonly Uint8Array[], free?: (piece: Uint8Array) => void) {
+    this.free = free;
     this.pieces = pieces.filter(({ length }) => length > 0);
     for (const { length } of pieces) this.remaining += length;
   }
@@ -31,7 +38,10 @@ export class PieceReader {
   bytes(length: number): Uint8Array {
     if (length < 0 || length > this.remaining)
       throw new ProtocolError('BAD_VALUE', `the snapshot ends too early: ${length} bytes are needed, and ${this.remaining} are left`);
-    if (length > 0 && length <= this.leftInPiece) return this.fromPiece(length);
+    if (length > 0 && length <= this.leftInPiece) {
+      this.lentIndex = this.index;
+      return this.fromPiece(length);
+    }
     const bytes = new Uint8Array(length);
     this.fill(bytes);
     return bytes;
@@ -55,9 +65,11 @@ export class PieceReader {
   /** Reads as many bytes as the array has. So many must be left. */
   fill(bytes: Uint8Array): void {
     for (let filled = 0; filled < bytes.length;) {
+      const { index } = this;
       const part = this.fromPiece(Math.min(bytes.length - filled, this.leftInPiece));
       bytes.set(part, filled);
       filled += part.length;
+      if (this.index > index && index !== this.lentIndex) this.free?.(this.pieces[index] as Uint8Array);
     }
   }
 

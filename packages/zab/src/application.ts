@@ -90,8 +90,11 @@ export interface QuickRestart {
   /**
    * Takes the place of `Application.restore`, for snapshots of both kinds. The driver takes a few
    * steps in each turn, and calls no other method until the last step has replaced the state.
+   *
+   * @param free may be called with a piece of which no byte is needed any more, not even through a
+   * view. The driver then frees its memory at once, unless something else may still read it.
    */
-  restoreInSteps(pieces: readonly Uint8Array[], zxid: Zxid): Iterator<void>;
+  restoreInSteps(pieces: readonly Uint8Array[], zxid: Zxid, free: (piece: Uint8Array) => void): Iterator<void>;
   /** The number of changes delivered so far beyond one for each txn. A start must repeat them. */
   readonly extraChanges: number;
 }

@@ -203,13 +203,19 @@ export class Database {
    * pieces must never change, because the tree may keep parts of them.
    *
    * @param trustsDigests true to take the digests of a local snapshot's znodes as they were stored.
+   * @param free called with each piece that is needed no more.
    * @internal
    */
-  static *load({ pieces, zxid }: Snapshot, options?: DataTreeOptions, trustsDigests = false): Steps<Database> {
+  static *load(
+    { pieces, zxid }: Snapshot,
+    options?: DataTreeOptions,
+    trustsDigests = false,
+    free?: (piece: Uint8Array) => void,
+  ): Steps<Database> {
     const head = headOf(pieces, CONFIG_HEAD_BYTES_MAX);
     const reader = JuteReader.sharing(head);
     const { version, config } = readHead(reader);
-    const input = new PieceReader(pieces);
+    const input = new PieceReader(pieces, free);
     if (version === APACHE_MAGIC) return Database.readApache(JuteReader.sharing(yield* input.rest()), zxid, options);
     const hasPages = version === FORMAT_VERSION_PAGES || version === FORMAT_VERSION_PAGES_FUZZY;
     if (!hasPages && version !== FORMAT_VERSION && version !== FORMAT_VERSION_FUZZY)

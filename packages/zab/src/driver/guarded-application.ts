@@ -62,11 +62,11 @@ export class GuardedApplication {
   }
 
   /** Restores the state at once, or returns the steps that do so. */
-  restore(snapshot: Snapshot): Iterator<void> | undefined {
+  restore(snapshot: Snapshot, free: (piece: Uint8Array) => void): Iterator<void> | undefined {
     const { pieces, zxid } = snapshot;
     this.#reconfiguration?.onRestored(snapshot);
     this.#found.clear();
-    if (this.#quickRestart !== undefined) return this.#quickRestart.restoreInSteps(this.#bytes.exactPieces(pieces), zxid);
+    if (this.#quickRestart !== undefined) return this.#quickRestart.restoreInSteps(this.#bytes.exactPieces(pieces), zxid, free);
     const own = this.#bytes.ownPieces(pieces);
     checkFinished('restore', this.#application.restore(own, zxid));
     return undefined;

@@ -3,6 +3,7 @@
  * its own request latencies.
  */
 import type { Clock, Disk } from '@quorate/ports';
+import { borrowing } from '@quorate/protocol/internal';
 import type { Server, ServerOptions, StoredImage } from '@quorate/server';
 import { meteredDisk } from '../../store/metered-disk.js';
 import { type Exporter, MetricRegistry, type Summary } from '../exporter/metric-registry.js';
@@ -70,10 +71,11 @@ export class ServerTimings implements StoreMeter {
     if (type === 'DIFF' || type === 'TRUNC' || type === 'SNAP') this.#status.onSynchronizing(this.#clock.now());
   };
 
-  readonly onEffect: NonNullable<ServerOptions['onEffect']> = (effect) => {
+  /** This keeps no bytes of an effect, so the replica may free the pieces of a snapshot. */
+  readonly onEffect = borrowing<NonNullable<ServerOptions['onEffect']>>((effect) => {
     if (effect.type !== 'status') return this.#quorum.onEffect(effect, this.#nowMs);
     const { state, serving } = effect.status;
     this.#quorum.isLeading = state === 'LEADING';
     this.#status.onStatus(state, serving, this.#clock.now());
-  };
+  });
 }

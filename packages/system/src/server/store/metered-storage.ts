@@ -44,6 +44,7 @@ export function meteredStorage(storage: Storage, clock: Pick<Clock, 'now'>, { on
       });
     },
     placeOfOwnLog: () => storage.placeOfOwnLog?.(),
+    keepsNoPieces: () => storage.keepsNoPieces?.() === true,
     wantsSnapshot: (zxid) => storage.wantsSnapshot?.(zxid) === true,
     readLog: (after, bytesMax, done) => storage.readLog(after, bytesMax, done),
     close: () => storage.close(),

@@ -11,6 +11,7 @@ import { hasWritesAfter } from '../src/apache/later-writes.js';
 import { LOG_FILE_HEADER } from '../src/apache/log-file.js';
 import { importApache, type ServerConfig, startServer } from '../src/index.js';
 import { readStore } from '../src/store/read-store.js';
+import { recovered, withStore } from '../src/store/store-calls.js';
 
 const FIXTURE = join(import.meta.dirname, 'apache-3.8.0/version-2');
 /** The zxid after the fixture's last. */
@@ -135,6 +136,14 @@ test('an empty store does not hide files of Apache that come later', async () =>
   expect(await outcome(dataDir)).toContain('it is empty');
   cpSync(FIXTURE, join(dataDir, 'version-2'), { recursive: true });
   expect(await outcome(dataDir, { autocreate: true })).toMatch(/has writes in|has data of Apache/);
+});
+
+test('after an interrupted import, the advice is to import again, and not to keep the empty store', async () => {
+  const dataDir = apacheFolder();
+  await withStore(dataDir, recovered);
+  expect(await outcome(dataDir)).toMatch(/The store is empty.* and import again$/);
+  removeStore(dataDir);
+  expect(await outcome(await imported(dataDir))).toBe(await outcome(await imported()));
 });
 
 test.each(['its mark', 'the age of its files'])('a store without a record is judged by %s', async (evidence) => {

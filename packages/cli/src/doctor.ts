@@ -246,7 +246,8 @@ function apacheAdvice(verdict: Verdict, directory: string): string {
       return `Nothing is lost, because the logs reach back to the snapshot before: ${command}`;
     case 'DAMAGED':
       return [
-        'It cannot be imported. Take the directory of another server of the ensemble that has the highest last txn.',
+        'It cannot be imported. If its logs are in a dataLogDir, give that as --logs.',
+        'Otherwise take the directory of another server of the ensemble that has the highest last txn.',
         'That server may be behind this one. The writes that it lacks are lost.',
         'If only the digest differs and you know why: quorate import --ignore-digest',
       ].join('\n');

@@ -138,6 +138,7 @@ test('the doctor names the file, the byte, and what to do', async () => {
   const { code, out } = await run(['doctor', directory]);
   expect(code).toBe(1);
   expect(out).toContain(`verdict: DAMAGED\n  DAMAGED: ${log} at byte 16: a record has a bad checksum\nIt cannot be imported.`);
+  expect(out).toMatch(/--logs[^]*another server/);
   expect(await run(['import', directory, '--data', empty(), '--name', 'test'])).toEqual({
     code: 1,
     out: '',

@@ -6,8 +6,9 @@ import { Server, type ServerOptions } from '@quorate/server';
 import { MemoryNetwork, MemoryStorage, type Sid, type Snapshot, type Storage } from '@quorate/zab';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 
-const ZNODES = 10;
-const ZNODE_BYTES = 200_000;
+/** Just enough for a snapshot of 32 MiB. */
+const ZNODES = 34;
+const ZNODE_BYTES = 1_000_000;
 
 type Parts = Pick<ServerOptions, 'storage'> & Partial<ServerOptions>;
 
@@ -16,7 +17,7 @@ function onDisk(clock: VirtualClock): LogStorage {
 }
 
 /** Lets server 1 catch up by a snapshot, and checks its data. Returns the number of freed bytes. */
-function catchUp(partsOf: (clock: VirtualClock) => Parts, common: Partial<ServerOptions> = {}): number {
+function catchUp(partsOf: (clock: VirtualClock) => Parts, common: Partial<ServerOptions> = {}, znodes = ZNODES): number {
   const clock = new VirtualClock();
   const network = new MemoryNetwork({ clock });
   const failures: Error[] = [];
@@ -27,7 +28,7 @@ function catchUp(partsOf: (clock: VirtualClock) => Parts, common: Partial<Server
       sid,
       config,
       tickTimeMs: 100,
-      snapshotEvery: 2,
+      snapshotEvery: 16,
       limits: { committedLogTxns: 0 },
       ...ports,
       ...common,
@@ -42,7 +43,7 @@ function catchUp(partsOf: (clock: VirtualClock) => Parts, common: Partial<Server
   const port = other.accept({ send() {}, close() {} });
   const session = { sessionId: 0n, passwd: new Uint8Array(16), timeOut: 2_000 };
   port.receive({ kind: 'connect', protocolVersion: 0, lastZxidSeen: NO_ZXID, readOnly: false, ...session });
-  for (let n = 0; n < ZNODES; n++) {
+  for (let n = 0; n < znodes; n++) {
     clock.advance(10);
     const data = new Uint8Array(ZNODE_BYTES).fill(n);
     port.receive({ kind: 'request', xid: n + 1, request: { type: OpCode.create, path: `/n${n}`, data, acl: OPEN_ACL_UNSAFE, flags: 0 } });
@@ -67,6 +68,10 @@ function catchUp(partsOf: (clock: VirtualClock) => Parts, common: Partial<Server
 
 test.each([false, true])('a server on a disk frees the pieces (reconfigEnabled: %s)', (reconfigEnabled) => {
   expect(catchUp((clock) => ({ storage: onDisk(clock) }), { reconfigEnabled })).toBeGreaterThan((ZNODES - 1) * ZNODE_BYTES);
+});
+
+test("a smaller snapshot is left to the garbage collector, because a detached buffer slows the process's loops", () => {
+  expect(catchUp((clock) => ({ storage: onDisk(clock) }), {}, ZNODES - 1)).toBe(0);
 });
 
 describe('the pieces stay whole', () => {

@@ -7,11 +7,17 @@
  */
 import { borrows, copyOfBytes } from '@quorate/protocol/internal';
 import type { Input } from '../io.js';
-import type { Storage } from '../storage.js';
+import type { Snapshot, Storage } from '../storage.js';
 import type { ReplicaOptions } from './replica-options.js';
 
 /** A buffer of ES2024. Without `transfer`, the piece is left to the garbage collector. */
 type Transferable = ArrayBufferLike & { transfer?(length: number): unknown };
+
+/**
+ * The size of the smallest snapshot whose pieces are freed. Once a process has detached any buffer,
+ * V8 runs some loops over typed arrays several times as slowly, also those of an application.
+ */
+const SNAPSHOT_BYTES_MIN = 32 * 1024 * 1024;
 
 export class ReceivedPieces {
   readonly #copies = new WeakSet<Uint8Array>();
@@ -33,8 +39,11 @@ export class ReceivedPieces {
     return { ...input, message: { ...input.message, bytes } };
   }
 
-  /** Frees a piece if it is one of the copies. The store has written it before any restore. */
-  readonly free = (piece: Uint8Array): void => {
-    if (this.#copies.delete(piece)) (piece.buffer as Transferable).transfer?.(0);
-  };
+  /** Returns the function that frees the copies in a snapshot. The store has written them. */
+  freeingOf({ pieces }: Snapshot): (piece: Uint8Array) => void {
+    const isLarge = pieces.reduce((bytes, { length }) => bytes + length, 0) >= SNAPSHOT_BYTES_MIN;
+    return (piece) => {
+      if (isLarge && this.#copies.delete(piece)) (piece.buffer as Transferable).transfer?.(0);
+    };
+  }
 }

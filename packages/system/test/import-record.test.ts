@@ -138,10 +138,10 @@ test('an empty store does not hide files of Apache that come later', async () =>
   expect(await outcome(dataDir, { autocreate: true })).toMatch(/has writes in|has data of Apache/);
 });
 
-test('after an interrupted import, the advice is to import again, and not to keep the empty store', async () => {
+test('after an interrupted import, the advice is to import again, unless other servers have the data', async () => {
   const dataDir = apacheFolder();
   await withStore(dataDir, recovered);
-  expect(await outcome(dataDir)).toMatch(/The store is empty.* and import again$/);
+  expect(await outcome(dataDir)).toMatch(/The store is empty.* and import again\. If the other servers .* serve their data, move/);
   removeStore(dataDir);
   expect(await outcome(await imported(dataDir))).toBe(await outcome(await imported()));
 });

@@ -59,7 +59,11 @@ export async function whyOvertaken(dataDir: string, image: StoredImage, apacheLo
     ? [`move manifest-*, segment-* and snapshot-* out of ${dataDir}`, `move Apache's version-2 out of ${dataDir}`]
     : ['take an empty directory', `delete ${join(dataDir, NOTE)}`];
   const fact = `Apache ZooKeeper has writes in ${directory} that the store in ${dataDir} lacks.`;
-  if (isEmpty) return `${fact} The store is empty, as after an import that was interrupted: stop Apache, ${clear}, and import again`;
+  if (isEmpty)
+    return (
+      `${fact} The store is empty. If an import was interrupted, stop Apache, ${clear}, and import again. ` +
+      `If the other servers of its ensemble serve their data, ${keep}: this one then copies theirs`
+    );
   return (
     `${fact} ${ownWritesText(dataDir, image, record)}` +
     `Stop Apache, and choose the same side on every server. To go on with Apache's data, ${clear}, and import again. ` +

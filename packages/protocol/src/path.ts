@@ -58,6 +58,11 @@ export function joinPath(parent: string, name: string): string {
   return parent === '/' ? `/${name}` : `${parent}/${name}`;
 }
 
+/** Returns true if `path` is `root`, or is below it. `/app2` is not below `/app`. */
+export function isWithin(root: string, path: string): boolean {
+  return path.startsWith(root) && (path.length === root.length || path.charCodeAt(root.length) === SLASH || root === '/');
+}
+
 function componentFault(path: string, start: number, end: number): string | undefined {
   if (end === start) return `the component at index ${start} must not be empty`;
   const dots = path.charCodeAt(start) === DOT && (end - start === 1 || (end - start === 2 && path.charCodeAt(start + 1) === DOT));

@@ -1,20 +1,13 @@
-/** Reads entries from the middle of the log, for a learner. */
+/** Reads entries from the middle of the log, for a learner or a reader of changes. */
 import { type Disk, DiskError, isDiskError } from '@quorate/ports/internal';
 import type { Zxid } from '@quorate/protocol';
-import type { Run } from '@quorate/zab';
+import type { LogRange, Run } from '@quorate/zab/internal';
 import { fileName } from './file-names.js';
 import { lastZxidIn, type SegmentPosition } from './record.js';
 import type { Damage } from './recovery.js';
 import { type Segment, segmentAfter } from './segment.js';
 import { placeAfter, SegmentReader } from './segment-reader.js';
 import { type Steps, withFile } from './steps.js';
-
-export interface LogRange {
-  readonly after: Zxid;
-  readonly through: Zxid;
-  /** The number of bytes of payload that are wanted. The first entry may be larger. */
-  readonly bytesMax: number;
-}
 
 /** The reason why a read cannot go on. */
 type Stop = 'ABSENT' | Damage;

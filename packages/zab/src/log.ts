@@ -19,6 +19,12 @@ export function lastZxidOf(run: Run): Zxid {
   return (run.zxid + run.payloads.length - 1) as Zxid;
 }
 
+/** Returns the part of a run up to and including `zxid`, or undefined if that part is empty. */
+export function upTo(run: Run, zxid: Zxid): Run | undefined {
+  if (lastZxidOf(run) <= zxid) return run;
+  return run.zxid > zxid ? undefined : { zxid: run.zxid, payloads: run.payloads.slice(0, zxid - run.zxid + 1) };
+}
+
 /** The maximum length of a proposed or delivered run. A run is processed without yielding. */
 export const RUN_TXNS_MAX = 512;
 

@@ -8,7 +8,7 @@
 import { assert, type Zxid } from '@quorate/protocol';
 import { STALL_CHECKS } from '../disk/checks.js';
 import type { Input } from '../io.js';
-import { cutRun, lastZxidOf, type Run } from '../log.js';
+import { cutRun, lastZxidOf, type Run, upTo } from '../log.js';
 import type { Message } from '../messages.js';
 import type { RoleHost } from '../role.js';
 import type { Learner } from './learners.js';
@@ -178,10 +178,4 @@ export class HistorySender {
 /** Returns the message after which a learner's history ends at `sent`. */
 function diffOrTrunc({ sent, lastZxid }: Learner): Message {
   return sent === lastZxid ? { type: 'DIFF' } : { type: 'TRUNC', zxid: sent };
-}
-
-/** Returns the part of a run up to and including `zxid`, or undefined if that part is empty. */
-function upTo(run: Run, zxid: Zxid): Run | undefined {
-  if (lastZxidOf(run) <= zxid) return run;
-  return run.zxid > zxid ? undefined : { zxid: run.zxid, payloads: run.payloads.slice(0, zxid - run.zxid + 1) };
 }

@@ -45,6 +45,7 @@ export function meteredStorage(storage: Storage, clock: Pick<Clock, 'now'>, { on
     },
     placeOfOwnLog: () => storage.placeOfOwnLog?.(),
     keepsNoPieces: () => storage.keepsNoPieces?.() === true,
+    keepHistory: (bytesMin) => storage.keepHistory?.(bytesMin),
     wantsSnapshot: (zxid) => storage.wantsSnapshot?.(zxid) === true,
     readLog: (after, bytesMax, done) => storage.readLog(after, bytesMax, done),
     close: () => storage.close(),

@@ -36,6 +36,7 @@ import type { ServerCounts } from '../monitoring/server-counts.js';
 import { type ConnectionInfo, Traffic } from '../monitoring/traffic.js';
 import { isAnswerTo, responseTo } from '../requests/answers.js';
 import { BackupReads } from '../requests/backup-reads.js';
+import { ChangeReads, type ChangeReadsOptions } from '../requests/change-reads.js';
 import { LongLists } from '../requests/long-lists.js';
 import { withMembers } from '../requests/members-znode.js';
 import type { MultiReadLimits } from '../requests/multi-read.js';
@@ -64,7 +65,7 @@ export interface FrontHost {
   readonly status: Status;
 }
 
-export interface ClientFrontOptions extends AdmissionOptions, AdminPolicy, MultiReadLimits {
+export interface ClientFrontOptions extends AdmissionOptions, AdminPolicy, MultiReadLimits, ChangeReadsOptions {
   readonly host: FrontHost;
   readonly leader: LeaderLink;
   readonly syncs: Syncs;
@@ -106,6 +107,7 @@ export class ClientFront {
   readonly #clients: Clients;
   readonly #admission: Admission;
   readonly #backups: BackupReads;
+  readonly #changes: ChangeReads;
   readonly #handshakes: Handshakes;
   readonly #localSessions: LocalSessions;
   readonly #readOnly: ReadOnlyMode;
@@ -126,6 +128,7 @@ export class ClientFront {
     this.#clients = new Clients(clock, options.onActivity);
     this.#admission = new Admission(options, clock);
     this.#backups = new BackupReads(clock);
+    this.#changes = new ChangeReads(options);
     this.#leaderWait = new LeaderWait({ clock, tickTimeMs, isAlone, hearsQuorum, onOver: () => this.#disconnectWaitingClients() });
     this.load = new Load(heap, options.requestThrottle);
     this.#writes = new WriteWindow({
@@ -237,6 +240,7 @@ export class ClientFront {
     this.#stopped = true;
     this.#leaderWait.end();
     this.#readOnly.stop();
+    this.#changes.stop();
     this.#clients.closeAll();
   }
 
@@ -467,6 +471,7 @@ export class ClientFront {
         const answer = answerLocally(tree, watches, pending, request, this.#options);
         if (answer.err === ErrorCode.NO_NODE)
           return (
+            this.#changes.answer(pending) ??
             (reports &&
               (readVirtual(tree, reports, this.#options, pending, request) ?? this.#backups.answer(host.database, pending, request))) ??
             answer
@@ -476,6 +481,7 @@ export class ClientFront {
       costOf: (request) => readCost(this.#options.host.database.tree, request),
       bulky: new BulkyRequests(this.#options.clock, bulkBytesMax),
       admission: this.#admission,
+      changes: this.#changes,
       longLists: new LongLists(this.#options.clock, this.#options.onFailure),
       load: this.load,
       writes: this.#writes,

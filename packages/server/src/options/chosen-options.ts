@@ -1,4 +1,5 @@
 import type { AuthFailure } from '../access/admission.js';
+import type { ChangeReaders } from '../access/change-readers.js';
 import type { AuthScheme, SaslServerOptions } from '../access/sasl-options.js';
 import type { ConnectionThrottle } from '../connections/connection-throttle.js';
 import type { RequestThrottle } from '../connections/load.js';
@@ -93,6 +94,17 @@ export interface ChosenOptions {
    * 2^52. The store keeps the effect, so it is needed once. It cannot be undone.
    */
   readonly minFencingToken?: number | undefined;
+  /**
+   * The clients that may call `changes`: an ACL for the root of each subtree. An entry with READ
+   * grants every earlier and deleted value there, whatever the ACLs of the znodes say. When absent,
+   * nobody may. Give every server the same.
+   */
+  readonly changeReaders?: ChangeReaders | undefined;
+  /**
+   * The length of the log that a store on a disk keeps for `changes`, in bytes, 0 to 4 GiB. The
+   * default is 256 MiB with `changeReaders`, and otherwise 0. It takes at most a fifth of the room.
+   */
+  readonly historyBytesMin?: number | undefined;
   /** True if hard limits of quotas are enforced (`zookeeper.enforceQuota`); false when absent. */
   readonly enforceQuota?: boolean | undefined;
   /** Called on the leader before it proposes or refuses a request over a soft or hard quota. */

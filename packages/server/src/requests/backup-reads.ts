@@ -6,14 +6,14 @@
  * because a dashboard reads any path for its visitors.
  */
 import type { Clock } from '@quorate/ports';
-import { type Acl, ErrorCode, encodeUtf8, NO_ZXID, OpCode, Permission, type Request } from '@quorate/protocol/internal';
+import { type Acl, ErrorCode, encodeUtf8, OpCode, Permission, type Request } from '@quorate/protocol/internal';
 import { SessionTable } from '@quorate/session';
-import type { NodeHandle } from '@quorate/tree';
 import { permits } from '../access/acl.js';
 import type { AuthIds } from '../messages/auth-ids.js';
 import type { Connection, PendingRequest } from '../messages/pending-request.js';
 import type { Database } from '../state/database.js';
 import type { LocalAnswer } from './reads.js';
+import { virtualData } from './virtual-znodes.js';
 
 /** The znode that begins a backup, and has its zxid. Its children 0, 1, … are the pieces. */
 export const BACKUP_PATH = '/zookeeper/quorate/backup';
@@ -49,7 +49,7 @@ export class BackupReads {
     if (reading === undefined || request.path !== `${BACKUP_PATH}/${reading.next}`) return undefined;
     reading.next++;
     reading.heardMs = this.#clock.now();
-    return answerWith(database, nextPiece(reading.pieces));
+    return virtualData(nextPiece(reading.pieces), database.tree);
   }
 
   /** Drops the backup of a connection. */
@@ -67,7 +67,7 @@ export class BackupReads {
     if (this.#readings.size >= BACKUPS_MAX) return { err: ErrorCode.THROTTLED_OP, response: undefined };
     const pieces = database.snapshot(ownersOf(database))[Symbol.iterator]();
     this.#readings.set(port, { pieces, next: 0, heardMs: this.#clock.now() });
-    return answerWith(database, encodeUtf8(JSON.stringify({ zxid: database.lastZxid })));
+    return virtualData(encodeUtf8(JSON.stringify({ zxid: database.lastZxid })), database.tree);
   }
 }
 
@@ -87,9 +87,4 @@ function ownersOf({ sessions, tree }: Database): SessionTable {
 function nextPiece(pieces: Iterator<Uint8Array>): Uint8Array {
   for (let piece = pieces.next(); piece.done !== true; piece = pieces.next()) if (piece.value.length > 0) return piece.value;
   return NO_MORE;
-}
-
-function answerWith({ tree }: Database, data: Uint8Array): LocalAnswer {
-  const stat = { ...tree.stat(tree.find('/') as NodeHandle), czxid: NO_ZXID, numChildren: 0, dataLength: data.length };
-  return { err: ErrorCode.OK, response: { type: OpCode.getData, data, stat } };
 }

@@ -14,7 +14,7 @@ import {
   type Stat,
   ttlOf,
 } from '@quorate/protocol/internal';
-import type { DataTree } from '@quorate/tree';
+import type { DataTree, NodeHandle } from '@quorate/tree';
 import { permits } from '../access/acl.js';
 import { type AdminPolicy, adminRank } from '../access/admin-rank.js';
 import type { AuthIds } from '../messages/auth-ids.js';
@@ -78,7 +78,15 @@ function lifetimeOf(owner: bigint): Lifetime {
 }
 
 function answerWith(report: object, parent: Stat): LocalAnswer {
-  const data = encodeUtf8(JSON.stringify(report));
+  return withData(encodeUtf8(JSON.stringify(report)), parent);
+}
+
+/** Returns the answer to the getData of a virtual znode that has these bytes. */
+export function virtualData(data: Uint8Array, tree: DataTree): LocalAnswer {
+  return withData(data, tree.stat(tree.find('/') as NodeHandle));
+}
+
+function withData(data: Uint8Array, parent: Stat): LocalAnswer {
   const stat = { ...parent, czxid: NO_ZXID, numChildren: 0, dataLength: data.length };
   return { err: ErrorCode.OK, response: { type: OpCode.getData, data, stat } };
 }

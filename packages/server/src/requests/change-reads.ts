@@ -1,0 +1,191 @@
+/**
+ * The virtual znodes from which a client reads the changes of a subtree
+ * (docs/decisions/changes.md).
+ *
+ * A request never waits for a change, because it holds up all later ones of its connection. A turn
+ * scans one read of the log. The store gets one read at a time, and pages from memory do not wait
+ * for it.
+ */
+import type { Clock, Timer } from '@quorate/ports';
+import {
+  CHANGES_PATH,
+  type ChangesPage,
+  ErrorCode,
+  encodePage,
+  Fifo,
+  isProtocolError,
+  OpCode,
+  type PageRefusal,
+  parsePagePath,
+  type Request,
+} from '@quorate/protocol/internal';
+import type { DeliveredLog, HistoryRead, Status } from '@quorate/zab/internal';
+import { type ChangeReaders, mayReadChanges } from '../access/change-readers.js';
+import type { PendingRequest } from '../messages/pending-request.js';
+import type { Database } from '../state/database.js';
+import { ChangeScan, OTHER_HISTORY, pageAfter } from './change-scan.js';
+import type { LocalAnswer } from './reads.js';
+import { virtualData } from './virtual-znodes.js';
+
+/** The size of the txns that one turn scans. A single txn may be larger. */
+export const SCAN_BYTES = 256 * 1024;
+
+/** The longest wait for the store. With a short session it is a sixth of the timeout. */
+export const STORE_WAIT_MS_MAX = 1_000;
+
+/** The wait is counted in steps, so that a process that was blocked does not blame its store. */
+const STORE_STEP_MS = 50;
+
+const TOO_OLD: PageRefusal = { refusal: 'TOO_OLD', reason: 'the log does not reach back that far' };
+const NO_CURSOR: PageRefusal = { refusal: 'NO_CURSOR', reason: 'the last transaction is not in memory' };
+
+export interface ChangeReadsOptions {
+  readonly host: { readonly database: Database; readonly status: Status };
+  readonly clock: Clock;
+  /** Returns the log. It is made after the server's other parts. */
+  readonly deliveredLog: () => DeliveredLog;
+  readonly changeReaders?: ChangeReaders | undefined;
+  readonly onFailure: (error: Error) => void;
+}
+
+interface Reading {
+  readonly pending: PendingRequest;
+  /** Undefined for `NOW`. */
+  readonly scan: ChangeScan | undefined;
+  /** The time for which it may still wait for the store. */
+  leftMs: number;
+  /** The store's answer, until it is scanned. */
+  stored: HistoryRead | undefined;
+}
+
+export function readsChanges(request: Request): request is Request & { readonly type: typeof OpCode.getData; readonly path: string } {
+  return request.type === OpCode.getData && request.path.startsWith(CHANGES_PATH);
+}
+
+export class ChangeReads {
+  readonly #options: ChangeReadsOptions;
+  /** The readings that wait for a turn. Invariant: a turn is due if there are any. */
+  readonly #due = new Fifo<Reading>();
+  /** The readings that wait for the store, oldest first. */
+  readonly #awaitingStore = new Set<Reading>();
+  #isStoreBusy = false;
+  #storeTimer: Timer | undefined;
+  readonly #answers = new WeakMap<PendingRequest, LocalAnswer>();
+
+  constructor(options: ChangeReadsOptions) {
+    this.#options = options;
+  }
+
+  /** Begins to make the page at a path. The port's `synced` is called once `answer` has it. */
+  begin(pending: PendingRequest, path: string, sessionTimeoutMs: number): void {
+    const wanted = parsePagePath(path);
+    if (wanted === undefined) return this.#end(pending, { err: ErrorCode.BAD_ARGUMENTS, response: undefined });
+    const { root, after } = wanted;
+    if (!mayReadChanges(this.#options.changeReaders ?? {}, root, pending.authIds))
+      return this.#end(pending, { err: ErrorCode.NO_AUTH, response: undefined });
+    const scan = after === 'NOW' ? undefined : new ChangeScan(root, after);
+    this.#schedule({ pending, scan, leftMs: Math.min(STORE_WAIT_MS_MAX, sessionTimeoutMs / 6), stored: undefined });
+  }
+
+  /** Returns the answer to a request that was begun here; undefined for any other. */
+  answer(pending: PendingRequest): LocalAnswer | undefined {
+    return this.#answers.get(pending);
+  }
+
+  stop(): void {
+    this.#storeTimer?.cancel();
+    this.#awaitingStore.clear();
+  }
+
+  #schedule(reading: Reading): void {
+    this.#due.push(reading);
+    if (this.#due.length === 1) this.#options.clock.defer(this.#takeTurn);
+  }
+
+  readonly #takeTurn = (): void => {
+    const reading = this.#due.shift() as Reading;
+    if (this.#due.length > 0) this.#options.clock.defer(this.#takeTurn);
+    if (!reading.pending.port.isClosed) this.#guarded(() => this.#advance(reading));
+  };
+
+  #advance(reading: Reading): void {
+    const { host, deliveredLog } = this.#options;
+    const { scan, stored } = reading;
+    // Without a leader, the log may soon be replaced. The client's next request waits in its port.
+    if (!host.status.serving) return this.#endWith(reading, () => scan?.emptyPage ?? NO_CURSOR);
+    if (scan === undefined) {
+      const { last } = deliveredLog();
+      return this.#endWith(reading, () => (last === undefined ? NO_CURSOR : pageAfter(last)));
+    }
+    reading.stored = undefined;
+    const read = stored ?? deliveredLog().fromMemory(scan.after, SCAN_BYTES);
+    if (read === undefined) return this.#awaitStore(reading);
+    this.#endWith(reading, () => {
+      if (read === 'TOO_OLD') return TOO_OLD;
+      if (read === 'ABSENT') return OTHER_HISTORY;
+      return read instanceof Error ? unreadable(read.message) : scan.take(read, host.database.lastZxid);
+    });
+  }
+
+  #awaitStore(reading: Reading): void {
+    this.#awaitingStore.add(reading);
+    this.#storeTimer ??= this.#options.clock.setTimer(STORE_STEP_MS, this.#onStoreStep);
+    this.#readStore();
+  }
+
+  #readStore(): void {
+    const [reading] = this.#awaitingStore;
+    if (this.#isStoreBusy || reading?.scan === undefined) return;
+    this.#isStoreBusy = true;
+    this.#options.deliveredLog().fromStore(reading.scan.after, SCAN_BYTES, (read) => {
+      this.#isStoreBusy = false;
+      reading.stored = read;
+      if (this.#awaitingStore.delete(reading)) this.#schedule(reading);
+      this.#options.clock.defer(() => this.#readStore());
+    });
+  }
+
+  readonly #onStoreStep = (): void => {
+    this.#storeTimer = this.#awaitingStore.size > 0 ? this.#options.clock.setTimer(STORE_STEP_MS, this.#onStoreStep) : undefined;
+    for (const reading of this.#awaitingStore) {
+      reading.leftMs -= STORE_STEP_MS;
+      if (reading.leftMs >= 0) continue;
+      this.#awaitingStore.delete(reading);
+      this.#guarded(() => this.#endWith(reading, () => unreadable('its store has not answered in time')));
+    }
+  };
+
+  /** Answers with a page, or gives the reading another turn if `makePage` has none yet. */
+  #endWith(reading: Reading, makePage: () => ChangesPage | PageRefusal | undefined): void {
+    const page = orUnreadable(makePage);
+    if (page === undefined) this.#schedule(reading);
+    else this.#end(reading.pending, virtualData(encodePage(page), this.#options.host.database.tree));
+  }
+
+  #end(pending: PendingRequest, answer: LocalAnswer): void {
+    this.#answers.set(pending, answer);
+    pending.port.synced(pending);
+  }
+
+  #guarded(task: () => void): void {
+    try {
+      task();
+    } catch (error) {
+      this.#options.onFailure(error as Error);
+    }
+  }
+}
+
+/** A txn that is malformed can be in the log, if Apache's leader has made it. */
+function orUnreadable<Page>(makePage: () => Page): Page | PageRefusal {
+  try {
+    return makePage();
+  } catch (error) {
+    if (!isProtocolError(error)) throw error;
+    return unreadable(error.message);
+  }
+}
+
+function unreadable(why: string): PageRefusal {
+  return { refusal: 'UNREADABLE', reason: `the server cannot read its log: ${why}` };
+}

@@ -53,6 +53,7 @@ import type { Watcher } from './calls/watcher.js';
 import { CLIENT_OPTION_NAMES, type ClientOptions, connectTimeoutOf } from './client-options.js';
 import { configPath } from './connection/chroot.js';
 import { notConnectedError, withCallersLine } from './connection/failure-reasons.js';
+import { type ChangesItem, type ChangesOptions, followChanges } from './high-level/changes.js';
 import { follow, followedChildren, followedData, followedStat } from './high-level/follow.js';
 import { type Created, ProtectedCreate } from './high-level/protected-create.js';
 import { ProtectedSearch } from './high-level/protected-search.js';
@@ -381,6 +382,27 @@ export class Client extends SessionHolder {
    */
   watchChildren(path: string, options?: CallOptions): AsyncIterable<{ children: string[]; stat: Stat } | undefined> {
     return follow(this, path, followedChildren(this, path), options);
+  }
+
+  /**
+   * Returns an async iterable of every change in a subtree, with its value. An item is one whole
+   * transaction. Items come in order, none missing and none twice, also after a reconnection.
+   * Without `after`, the first item is the exact subtree. Store each item's cursor together with
+   * its changes, and pass it as `after` to go on in another loop, session or process.
+   *
+   * The servers must grant the subtree's history by their option `changeReaders`.
+   *
+   * @throws ZooKeeperError BAD_ARGUMENTS at the call, if `path` is not valid or is in `/zookeeper`.
+   * @throws TypeError at the call, if `after` is no cursor.
+   * @throws ChangesError in the loop, if no server has the next change.
+   * @throws ZooKeeperError NO_AUTH or SESSION_EXPIRED, or the reason of the signal, in the loop. The
+   * last cursor stays valid.
+   *
+   * @example
+   * for await (const item of client.changes('/orders', { after: saved })) await save(item);
+   */
+  changes(path: string, options?: ChangesOptions): AsyncIterable<ChangesItem> {
+    return followChanges(this, this.dispatch, path, options);
   }
 
   /**

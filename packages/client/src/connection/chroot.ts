@@ -7,9 +7,11 @@
  * valid path has no `..`, so no path leads out of the chroot.
  */
 import {
+  CHANGES_PATH,
   CONFIG_PATH,
   type CreateMode,
   isSequential,
+  isWithin,
   OpCode,
   QUOTA_PATH,
   type Request,
@@ -28,6 +30,7 @@ const OUTSIDE = '/../';
 
 export const OUTER_CONFIG_PATH = OUTSIDE + CONFIG_PATH.slice(1);
 const OUTER_QUOTA_PATH = OUTSIDE + QUOTA_PATH.slice(1);
+const OUTER_CHANGES_PATH = OUTSIDE + CHANGES_PATH.slice(1);
 
 /** Returns the path by which a client reads one of the servers' own znodes. */
 export function outerPath(chroot: string | undefined, path: string): string {
@@ -183,12 +186,9 @@ function responseWithin(chroot: string, response: Response): Response {
   }
 }
 
-function isWithin(chroot: string, path: string): boolean {
-  return path.startsWith(chroot) && (path.length === chroot.length || path[chroot.length] === '/');
-}
-
 export function addChroot(chroot: string, path: string): string {
-  if (path === OUTER_CONFIG_PATH || path.startsWith(OUTER_QUOTA_PATH)) return path.slice(OUTSIDE.length - 1);
+  if (path === OUTER_CONFIG_PATH || path.startsWith(OUTER_QUOTA_PATH) || path.startsWith(OUTER_CHANGES_PATH))
+    return path.slice(OUTSIDE.length - 1);
   return path === '/' ? chroot : chroot + path;
 }
 
@@ -196,6 +196,6 @@ function addChrootToAll(chroot: string, paths: readonly string[]): string[] {
   return paths.map((path) => addChroot(chroot, path));
 }
 
-function removeChroot(chroot: string, path: string): string {
+export function removeChroot(chroot: string, path: string): string {
   return path.length === chroot.length ? '/' : path.slice(chroot.length);
 }

@@ -341,6 +341,21 @@ export class ClientMachine {
 
   // From one connection to the next
 
+  /** The servers that the client can try, by their indexes. The connected one comes first. */
+  get servers(): readonly number[] {
+    return [...new Set([this.#link.server, ...this.#link.rotation.servers])];
+  }
+
+  /**
+   * Moves the session to a server, if that can be reached while the connected one still serves.
+   *
+   * @param done called when later calls go to that server, or when the move is given up.
+   */
+  moveTo(server: number, done: () => void): void {
+    if (!this.#link.isReady || this.#isEnding || server === this.#link.server) this.#clock.defer(done);
+    else this.#moves.move.start([server], this.#link.attemptMs, done);
+  }
+
   #onReady(response: ConnectResponse, handshakeAt: Moment): void {
     const { readOnly, timeOut } = response;
     const { server } = this.#link;

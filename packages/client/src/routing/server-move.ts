@@ -19,6 +19,7 @@ export class ServerMove {
   readonly #clock: Clock;
   readonly #onChange: () => void;
   #attempt: Attempt | undefined;
+  #onSettled: (() => void) | undefined;
 
   /** @param onChange called when `isOpen` may have changed, except by `stop` and `take`. */
   constructor(connector: Connector, clock: Clock, onChange: () => void) {
@@ -32,9 +33,14 @@ export class ServerMove {
     return this.#attempt?.isOpen === true;
   }
 
-  /** Tries each target once, until a connection opens. Replaces any earlier move. */
-  start([server, ...others]: readonly number[], attemptMs: number): void {
+  /**
+   * Tries each target once, until a connection opens. Replaces any earlier move.
+   *
+   * @param onSettled called once, when the first attempt has opened its connection or has ended.
+   */
+  start([server, ...others]: readonly number[], attemptMs: number, onSettled?: () => void): void {
     this.stop();
+    this.#onSettled = onSettled;
     if (server !== undefined) this.#open(server, attemptMs, () => this.start(others, attemptMs));
     this.#onChange();
   }
@@ -44,6 +50,12 @@ export class ServerMove {
     this.#attempt = undefined;
     attempt?.timer.cancel();
     abort(attempt?.connection);
+    this.#settle();
+  }
+
+  #settle(): void {
+    if (this.#onSettled !== undefined) this.#clock.defer(this.#onSettled);
+    this.#onSettled = undefined;
   }
 
   /** Returns the open connection, which reports to `handler` from now on. */
@@ -59,7 +71,9 @@ export class ServerMove {
       onOpen: () => {
         attempt.timer.cancel();
         attempt.isOpen = true;
-        if (this.#attempt === attempt) this.#onChange();
+        if (this.#attempt !== attempt) return;
+        this.#settle();
+        this.#onChange();
       },
       onMessage: (message) => attempt.handler?.onMessage(message),
       onClose: (reason) => (this.#attempt === attempt ? onFailure() : attempt.handler?.onClose(reason)),

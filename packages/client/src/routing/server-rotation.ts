@@ -62,6 +62,11 @@ export class ServerRotation {
     return this.#order.length + this.#fallback.length;
   }
 
+  /** The servers, including the fallbacks. */
+  get servers(): readonly number[] {
+    return [...this.#order, ...this.#fallback];
+  }
+
   /** Replaces the servers. */
   update({ preferred, fallback, current }: ServerLists): void {
     const others = fallback.filter((server) => !preferred.includes(server));

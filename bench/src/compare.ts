@@ -10,6 +10,7 @@
  *     large             writes of 10 kB and 100 kB. ZooKeeper's logs take tens of GB meanwhile
  *     zab               Zab alone with txns of 1 kB, beside batched etcd/raft; needs
  *                       golang-go and golang-etcd-server-dev
+ *     changes           `client.changes` beside a watch of etcd; needs etcd-server
  *     peak              the peak of a server's memory under writes, and at its next start
  *     cloud             writes whose flushes take 1.5 ms longer; needs gcc
  *     sick              a leader whose flushes hang or take 2 s; needs gcc
@@ -49,6 +50,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { command, whole } from '../../checks/harness/command-line.ts';
 import { isCommit } from './compare/builds.js';
+import { compareChanges } from './compare/changes/compare-changes.js';
 import { ONE_IN_MEMORY, THREE_DURABLE } from './compare/cluster.js';
 import { Contest } from './compare/contest.js';
 import { apache, type Contestant, etcd, quorate, quorateAt } from './compare/contestants.js';
@@ -107,7 +109,7 @@ const RATES: Parts = {
 const MAIN_RATES = ['locks', 'core', 'creates', 'embedded'];
 
 /** The parts that do not need ZooKeeper. */
-const WITH_OWN_PEERS = ['locks', 'recipes', 'tasks', 'medium', 'zab', 'weight'];
+const WITH_OWN_PEERS = ['locks', 'recipes', 'tasks', 'medium', 'zab', 'changes', 'weight'];
 
 /** The parts that share one table. */
 const EVENTS: Parts = {
@@ -175,6 +177,7 @@ async function compare(): Promise<boolean> {
   if (names.includes('recipes')) contest.rows.push(...(await compareRecipes(contest.options)));
   if (names.includes('tasks')) contest.rows.push(...(await compareTasks(contest.options, taskOptions)));
   if (names.includes('zab')) contest.rows.push(...(await compareZab(contest.options)));
+  if (names.includes('changes')) contest.rows.push(...(await compareChanges(contest.options, quick ? 20_000 : 200_000)));
   if (names.includes('medium')) contest.rows.push(...(await compareMedium(contest.options)));
   if (names.includes('weight')) contest.rows.push(...(await compareWeight(contest.options)));
   if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(contest.rows, undefined, 2)}\n`);

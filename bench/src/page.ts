@@ -43,6 +43,7 @@ const YOUNG_LOCKS = 'compare locks --locks redlock,coordinator --rounds 1 --ms 2
 const SECTIONS: Readonly<Record<string, readonly string[]>> = {
   process: ['boot ensemble', `compare embedded idle ${RELEASE} --rounds 5 --warmup-ms 3000`],
   zab: ['zab --peers', 'compare zab --rounds 5'],
+  changes: ['compare changes --rounds 5'],
   medium: [`compare medium ${USUAL}`],
   zookeeper: [
     `compare writes --peer zookeeper ${RELEASE} ${USUAL}`,

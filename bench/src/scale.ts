@@ -4,7 +4,7 @@
  * linear. Servers and clients share the process, so the figures are their sum.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { type Client, Ensemble } from 'quorate';
+import { type Client, Ensemble, READ_ACL_UNSAFE } from 'quorate';
 import { connect, listen } from 'quorate/node';
 import { collectGarbage } from '../../checks/harness/garbage.ts';
 import { grouped, median, type Report } from './report.js';
@@ -48,7 +48,7 @@ export async function benchScale(workload: Workload, { times, rounds }: ScaleOpt
 async function runSteps(workload: Workload, size: number): Promise<Map<string, Cost>> {
   // A stall of over two ticks extends all session timeouts. With the default tick of 50 ms,
   // sessions would expire late on a busy machine.
-  const ensemble = await Ensemble.start({ servers: 1, tickTimeMs: 1_000 });
+  const ensemble = await Ensemble.start({ servers: 1, tickTimeMs: 1_000, changeReaders: { '/': READ_ACL_UNSAFE } });
   const listener = await listen(ensemble, { host: '127.0.0.1', port: 0, connectionsPerAddressMax: 100_000 });
   const address = `127.0.0.1:${listener.port}`;
   const clients: Client[] = [];

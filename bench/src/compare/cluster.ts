@@ -24,6 +24,8 @@ export interface Setup {
   readonly javaHeapMb?: number;
   /** The size of the container that Quorate is told to have, up to 512. Nothing enforces it. */
   readonly containerMib?: number;
+  /** Further lines for the zoo.cfg of a server that has one. */
+  readonly zooCfgLines?: readonly string[];
   /** The command that runs each server. */
   readonly through?: readonly string[];
 }

@@ -111,9 +111,16 @@ function versionOf(file: string, advice: string): string {
 }
 
 /** Writes the configuration that ZooKeeper and Quorate share, and returns its path. */
-function zooCfgOf(place: Place, places: readonly Place[], { tickTimeMs }: Setup, more: readonly string[] = []): string {
+function zooCfgOf(place: Place, places: readonly Place[], { tickTimeMs, zooCfgLines = [] }: Setup, more: readonly string[] = []): string {
   const ensemble = places.length > 1 ? ['initLimit=10', `syncLimit=${SYNC_LIMIT}`, ...places.map(serverLine)] : [];
-  return writeZooCfg(place, [...clientLines(place), 'admin.enableServer=false', `tickTime=${tickTimeMs}`, ...ensemble, ...more]);
+  return writeZooCfg(place, [
+    ...clientLines(place),
+    'admin.enableServer=false',
+    `tickTime=${tickTimeMs}`,
+    ...ensemble,
+    ...zooCfgLines,
+    ...more,
+  ]);
 }
 
 async function zookeeperLeads(port: number): Promise<boolean | undefined> {

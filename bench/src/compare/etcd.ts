@@ -133,11 +133,11 @@ function headersOf(method: string): Buffer {
 }
 
 /** Adds gRPC's prefix to a message of fewer than 256 bytes. */
-function messageOf(bytes: readonly number[]): Buffer {
+export function messageOf(bytes: readonly number[]): Buffer {
   return Buffer.from([0, 0, 0, 0, bytes.length, ...bytes]);
 }
 
 /** Encodes ASCII text of fewer than 127 characters, for both protobuf and HPACK. */
-function withLength(text: string): number[] {
+export function withLength(text: string): number[] {
   return [text.length, ...Buffer.from(text)];
 }

@@ -71,10 +71,12 @@ async function subtrees({ client, connect, size, measure }: Setup): Promise<void
   await often('client.multiRead', () => client.multiRead(half.map((path) => ({ op: 'getData', path }))));
   await often('client.transaction', () => checksOf(client, half).commit());
   const cache = await measure('SubtreeCache.open', () => SubtreeCache.open(client, '/t'));
+  const { cursor: after } = await measure('client.changes, the listing', () => take(1, client.changes('/t')));
   await measure('SubtreeCache, changes', () =>
     Promise.all([repeat(size, (i) => client.setData(paths[i] as string, '')), take(size, cache)]),
   );
   await cache.close();
+  await measure('client.changes, catching up', () => take(size, client.changes('/t', { after })));
   await measure('client.deleteSubtree', () => client.deleteSubtree('/t'));
   const owner = await connect();
   await repeat(size, (i) => owner.create(`/e${i}`, '', { mode: CreateMode.EPHEMERAL }));

@@ -395,8 +395,8 @@ export class Client extends SessionHolder {
    * @throws ZooKeeperError BAD_ARGUMENTS at the call, if `path` is not valid or is in `/zookeeper`.
    * @throws TypeError at the call, if `after` is no cursor.
    * @throws ChangesError in the loop, if no server has the next change.
-   * @throws ZooKeeperError NO_AUTH or SESSION_EXPIRED, or the reason of the signal, in the loop. The
-   * last cursor stays valid.
+   * @throws ZooKeeperError NO_AUTH or SESSION_EXPIRED, or the reason of the signal, in the loop.
+   * The last cursor stays valid.
    *
    * @example
    * for await (const item of client.changes('/orders', { after: saved })) await save(item);

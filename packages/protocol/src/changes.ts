@@ -53,7 +53,7 @@ export interface ChangesPage {
   readonly hasMore: boolean;
 }
 
-/** Its first number is the version of the format. Users store cursors, so that must stay readable. */
+/** The text of a cursor, after its format's number. Users store it, so it must stay readable. */
 const CURSOR = /^1\.(\d{1,16})\.(\d{1,16})\.(-?\d{1,16})$/;
 
 const CHANGE_TYPES = ['CREATED', 'CHANGED', 'DELETED'] as const;

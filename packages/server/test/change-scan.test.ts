@@ -1,4 +1,4 @@
-/** The txns that an ensemble of the tests cannot make. testkit/test/changes.test.ts has the rest. */
+/** The changes of txns that an ensemble of the tests cannot make. */
 import { encodeTxn, makeZxid, markApacheTxn, OpCode, type Txn } from '@quorate/protocol/internal';
 import { expect, test } from 'vitest';
 import { ChangeScan, pageAfter } from '../src/requests/change-scan.ts';

@@ -25,7 +25,7 @@ const SUPER = 'super:secret';
 const aclOf = (login: string, perms: number = Permission.READ): Acl[] => [{ perms, id: { scheme: 'digest', id: digestId(login) } }];
 
 interface Site extends EnsembleOptions {
-  /** True for stores on disks, whose servers keep only their last txns in memory after a restart. */
+  /** True for stores on disks. */
   readonly onDisks?: boolean;
   readonly startMs?: number;
 }

@@ -27,8 +27,8 @@ test.each(['', 'now', '2.1.2.3', '1.2.2.3', '1.1.2', '1.1.2.3\n', '1.1.900719925
   expect(parseCursor(text)).toBeUndefined();
 });
 
-test('the path of a page has its cursor and its subtree', () => {
-  fc.assert(
+test('the path of a page has its cursor and its subtree', async () => {
+  await fc.assert(
     fc.property(fc.oneof(cursors, fc.constant('NOW' as const)), paths, (after, root) => {
       expect(parsePagePath(pagePath(root, after))).toEqual({ root, after });
       if (after !== 'NOW') expect(parseCursor(formatCursor(after))).toEqual(after);
@@ -36,8 +36,8 @@ test('the path of a page has its cursor and its subtree', () => {
   );
 });
 
-test('a page is decoded as it was, and one that is cut short is refused', () => {
-  fc.assert(
+test('a page is decoded as it was, and one that is cut short is refused', async () => {
+  await fc.assert(
     fc.property(pages, fc.nat(), (page, cut) => {
       const bytes = encodePage(page);
       expect(decodePage(bytes)).toEqual(page);

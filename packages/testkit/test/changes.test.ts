@@ -423,6 +423,14 @@ describe('the stored log', () => {
     await expect(follow(reader, '/n', { after }).next()).rejects.toMatchObject({ code: 'TOO_OLD' });
   });
 
+  test('is not sought at another server by a local session, which the move would end', async () => {
+    const { connect, follow, after } = await withHistory({ historyBytesMin: 0, localSessions: true });
+    const reader = await connect();
+    const refusal = { code: 'TOO_OLD', message: expect.stringContaining('a local session') };
+    await expect(follow(reader, '/n', { after }).next()).rejects.toMatchObject(refusal);
+    expect(await follow(reader, '/n').take(1)).toEqual(['CREATED /n=300@300']);
+  });
+
   test('that fails stops no server, and is read at another', async () => {
     const { faults, connect, follow, after, serverOf, count } = await withHistory();
     let failing = [1, 2, 3];

@@ -48,6 +48,8 @@ export class ChangesError extends Error {
 
 const LIST_AGAIN = 'begin again without the option after, and replace your copy by the listing';
 
+const STAYS = 'a local session cannot ask another server';
+
 const STEPS = {
   TOO_OLD: `To keep more, raise the servers' historyBytesMin. For now, ${LIST_AGAIN}`,
   OTHER_HISTORY: `They were restored or replaced: ${LIST_AGAIN}`,
@@ -113,7 +115,8 @@ export class ChangePages {
   async after(place: Cursor | 'NOW'): Promise<ChangesPage> {
     for (;;) {
       let page = await this.#ask(place);
-      if (place !== 'NOW' && (page.refusal === 'TOO_OLD' || page.refusal === 'UNREADABLE')) page = await this.#search(place, page);
+      if (place !== 'NOW' && (page.refusal === 'TOO_OLD' || page.refusal === 'UNREADABLE'))
+        page = page.isSessionLocal ? { ...page, reason: `${page.reason}, and ${STAYS}` } : await this.#search(place, page);
       if (page.refusal === undefined) return page;
       const { refusal, reason } = page;
       if (refusal !== 'NO_CURSOR') throw new ChangesError(refusal, this.path, `${reason}. ${STEPS[refusal]}`);

@@ -48,8 +48,15 @@ export interface ChangeReadsOptions {
   readonly onFailure: (error: Error) => void;
 }
 
+/** The part of a `ConnectedSession` that a reading needs. */
+interface Reader {
+  readonly timeOut: number;
+  readonly scope: string;
+}
+
 interface Reading {
   readonly pending: PendingRequest;
+  readonly isSessionLocal: boolean;
   /** Undefined for `NOW`. */
   readonly scan: ChangeScan | undefined;
   /** The time for which it may still wait for the store. */
@@ -77,14 +84,15 @@ export class ChangeReads {
   }
 
   /** Begins to make the page at a path. The port's `synced` is called once `answer` has it. */
-  begin(pending: PendingRequest, path: string, sessionTimeoutMs: number): void {
+  begin(pending: PendingRequest, path: string, { timeOut, scope }: Reader): void {
     const wanted = parsePagePath(path);
     if (wanted === undefined) return this.#end(pending, { err: ErrorCode.BAD_ARGUMENTS, response: undefined });
     const { root, after } = wanted;
     if (!mayReadChanges(this.#options.changeReaders ?? {}, root, pending.authIds))
       return this.#end(pending, { err: ErrorCode.NO_AUTH, response: undefined });
     const scan = after === 'NOW' ? undefined : new ChangeScan(root, after);
-    this.#schedule({ pending, scan, leftMs: Math.min(STORE_WAIT_MS_MAX, sessionTimeoutMs / 6), stored: undefined });
+    const leftMs = Math.min(STORE_WAIT_MS_MAX, timeOut / 6);
+    this.#schedule({ pending, isSessionLocal: scope !== 'ENSEMBLE', scan, leftMs, stored: undefined });
   }
 
   /** Returns the answer to a request that was begun here; undefined for any other. */
@@ -158,8 +166,10 @@ export class ChangeReads {
   /** Answers with a page, or gives the reading another turn if `makePage` has none yet. */
   #endWith(reading: Reading, makePage: () => ChangesPage | PageRefusal | undefined): void {
     const page = orUnreadable(makePage);
-    if (page === undefined) this.#schedule(reading);
-    else this.#end(reading.pending, virtualData(encodePage(page), this.#options.host.database.tree));
+    if (page === undefined) return this.#schedule(reading);
+    const { pending, isSessionLocal } = reading;
+    const bytes = encodePage(page.refusal === undefined ? page : { ...page, isSessionLocal });
+    this.#end(pending, virtualData(bytes, this.#options.host.database.tree));
   }
 
   #end(pending: PendingRequest, answer: LocalAnswer): void {

@@ -18,6 +18,7 @@ import {
   READ_ACL_UNSAFE,
 } from 'quorate';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { RestorableStores, type StoreCopy } from '../../../checks/harness/restorable-stores.ts';
 import { EagerClock } from '../src/scenario/eager-clock.js';
 
 const QUIET = { debug() {}, info() {}, warn() {}, error() {} };
@@ -278,6 +279,34 @@ describe('the listing', () => {
     ]);
     await client.delete('/t/b/z');
     expect(await take(1)).toEqual(['DELETED /t/b/z']);
+  });
+
+  test('has nothing that a restore has undone during the walk', async () => {
+    let stores: RestorableStores;
+    const { ensemble, client, connect, follow } = await start({
+      storage: (sid, { clock }) => (stores ??= new RestorableStores(clock)).storage(sid),
+    });
+    for (const path of ['/t/a', '/t/gone']) await client.create(path, 'kept', { parents: true });
+    const reader = await connect();
+    const getData = reader.getData.bind(reader);
+    let copy: StoreCopy | undefined;
+    vi.spyOn(reader, 'getData')
+      .mockImplementationOnce(async (path, options) => {
+        copy = await stores.copy();
+        await client.transaction().setData('/t/a', 'undone').delete('/t/gone').commit();
+        await reader.sync();
+        return getData(path, options);
+      })
+      .mockImplementationOnce(async (path, options) => {
+        const read = await getData(path, options);
+        ensemble.cutOff(reader);
+        await stores.putBack(ensemble, copy);
+        // A txn of the new epoch makes the servers seem ahead of the reader.
+        await ensemble.connect();
+        ensemble.heal();
+        return read;
+      });
+    expect(await follow(reader, '/t').take(1)).toEqual(['CREATED /t=@0, CREATED /t/a=kept@0, CREATED /t/gone=kept@0']);
   });
 
   test('has up to nodesMax znodes', async () => {

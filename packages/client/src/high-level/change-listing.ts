@@ -4,25 +4,45 @@
  * The reads of a walk see different moments. So the listing takes a cursor before the walk, and
  * afterwards applies the changes since then. A znode without such a change has been the same
  * throughout, and any other is as its last change has left it.
+ *
+ * That holds only within one history. A session can outlast a restore, which may undo what the walk
+ * has read, but not its cursor. No connection outlasts one, so a listing is read over a single one.
  */
 import { type Cursor, joinPath, TextMap } from '@quorate/protocol/internal';
 import { unless } from '../calls/expected-errors.js';
 import { inBatches } from '../calls/in-batches.js';
 import type { Client } from '../client.js';
+import { isConnected } from '../connection/client-state.js';
 import { type Change, type ChangePages, ChangesError } from './change-pages.js';
 
 /** The number of znodes that are read at a time. */
 const READS_MAX = 256;
 
-/** Returns the creations that make a subtree, parents first, and the cursor after them. */
-export async function listSubtree(client: Client, pages: ChangePages, nodesMax: number): Promise<{ cursor: Cursor; changes: Change[] }> {
+/** The creations that make a subtree, parents first, and the cursor after them. */
+interface Listing {
+  readonly cursor: Cursor;
+  readonly changes: Change[];
+}
+
+export async function listSubtree(client: Client, pages: ChangePages, nodesMax: number): Promise<Listing> {
+  for (;;) {
+    const { end } = await pages.after('NOW');
+    let hasLostConnection = false;
+    const ignoreStates = client.onState((state) => {
+      hasLostConnection ||= !isConnected(state);
+    });
+    const listing = await listSince(end, client, pages, nodesMax).finally(ignoreStates);
+    if (!hasLostConnection) return listing;
+  }
+}
+
+async function listSince(start: Cursor, client: Client, pages: ChangePages, nodesMax: number): Promise<Listing> {
   const checkCount = (count: number): void => {
     if (count > nodesMax) throw new ChangesError('TOO_MANY_NODES', pages.path, `it has more than ${nodesMax} znodes: raise nodesMax`);
   };
-  let cursor = (await pages.after('NOW')).end;
   const nodes = await walk(client, pages, checkCount);
   const walkedUntil = pages.lastZxidSeen;
-  for (;;) {
+  for (let cursor = start; ;) {
     const { items, end, hasMore } = await pages.after(cursor);
     for (const item of items) for (const change of pages.changesOf(item)) apply(nodes, change);
     checkCount(nodes.size);

@@ -130,6 +130,15 @@ test('gives up the history before the fallback if a snapshot needs the room', ()
   expect([...store.disk.files().keys()].filter((name) => name.startsWith('snapshot'))).toHaveLength(2);
 });
 
+test('gives up the history before the fallback if the log needs the room', () => {
+  const store = new Store(100_000 * KIB, { capacityBytes: 10_000 * KIB });
+  store.write(300);
+  const payloads = [new Uint8Array(TXN_BYTES)];
+  while (Array.isArray(store.read(at(200)))) store.call((done) => store.storage.append({ zxid: at(++store.count), payloads }, done));
+  expect(store.read(at(290))).toHaveLength(1);
+  expect([...store.disk.files().keys()].filter((name) => name.startsWith('snapshot'))).toHaveLength(2);
+});
+
 test('tells a place that the log passes by from one that it no longer reaches', () => {
   const store = new Store(1_000 * KIB);
   store.write(5);

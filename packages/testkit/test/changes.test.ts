@@ -1,14 +1,14 @@
 /** `client.changes` against an ensemble in virtual time. */
 import { LogStorage } from '@quorate/log';
 import { type DiskCall, MemoryDisk, SeededRandom } from '@quorate/ports';
-import { CHANGES_PATH, OpCode } from '@quorate/protocol/internal';
+import { CHANGES_PATH, OpCode, type Request } from '@quorate/protocol/internal';
 import {
   type Acl,
   type Change,
   ChangesError,
   type ChangesItem,
   type ChangesOptions,
-  type Client,
+  Client,
   CreateMode,
   digestId,
   Ensemble,
@@ -22,6 +22,7 @@ import { RestorableStores, type StoreCopy } from '../../../checks/harness/restor
 import { EagerClock } from '../src/scenario/eager-clock.js';
 
 const QUIET = { debug() {}, info() {}, warn() {}, error() {} };
+const OPENING_MS = 4;
 const SUPER = 'super:secret';
 const aclOf = (login: string, perms: number = Permission.READ): Acl[] => [{ perms, id: { scheme: 'digest', id: digestId(login) } }];
 
@@ -89,12 +90,32 @@ async function start({ onDisks = false, startMs, ...options }: Site = {}) {
         for (let n = from; n <= to; n++) await client.setData(path, String(n));
       })(),
     );
-  return { clock, ensemble, disks, faults, connect, follow, now, restart, serverOf, count, client: await connect() };
+  /** Connects a client to server 1, with a function between its requests and each server. */
+  const connectThrough = async (change: (request: Request, sid: number) => Request): Promise<Client> => {
+    const inner = ensemble.connector();
+    const open: typeof inner.connect = (index, handler) => {
+      const connection = inner.connect(index, { ...handler, onOpen: () => clock.setTimer(OPENING_MS, () => handler.onOpen()) });
+      return {
+        close: () => connection.close(),
+        send: (message) =>
+          connection.send(message.kind === 'request' ? { ...message, request: change(message.request, index + 1) } : message),
+      };
+    };
+    const client = await clock.settle(Client.connect({ connector: { servers: 3, connect: open }, clock, firstServer: 0, logger: QUIET }));
+    onTestFinished(() => clock.settle(client.close()));
+    return client;
+  };
+  return { connectThrough, clock, ensemble, disks, faults, connect, follow, now, restart, serverOf, count, client: await connect() };
 }
 
 function textOf(changes: readonly Change[]): string {
   const one = (change: Change): string => (change.type === 'DELETED' ? '' : `=${change.data}@${change.version}`);
   return changes.map((change) => `${change.type} ${change.path}${one(change)}`).join(', ');
+}
+
+/** Returns a request that gets the answer of a server without virtual znodes. */
+function asApache(request: Request): Request {
+  return request.type === OpCode.getData ? { ...request, path: '/missing' } : request;
 }
 
 function counted(path: string, from: number, to: number): string[] {
@@ -165,6 +186,20 @@ describe('the items', () => {
     const beganMs = clock.now();
     await client.create('/n', 'new');
     expect([textOf((await clock.settle(waiting)).value.changes), clock.now()]).toEqual(['CREATED /n=new@0', beganMs]);
+  });
+
+  test('do not wait if their event comes before the page that lacks them', async () => {
+    const { client, follow, clock, ensemble } = await start({ servers: 1 });
+    await client.create('/n');
+    const { next, loop } = follow(client, '/n');
+    await next();
+    const waiting = loop.next();
+    await clock.advance(1_000);
+    // The loop asks again after 5 s. Its page is made at once, and is sent after this write.
+    ensemble.stallDisk(1, { flushMs: 4_500 });
+    const beganMs = clock.now();
+    void client.setData('/n', 'slow');
+    expect([textOf((await clock.settle(waiting)).value.changes), clock.now() - beganMs]).toEqual(['CHANGED /n=slow@1', 4_500]);
   });
 
   test('go on after any of their cursors, in another session', async () => {
@@ -307,6 +342,23 @@ describe('the listing', () => {
         return read;
       });
     expect(await follow(reader, '/t').take(1)).toEqual(['CREATED /t=@0, CREATED /t/a=kept@0, CREATED /t/gone=kept@0']);
+  });
+
+  test('is exact if those changes need several pages', async () => {
+    const { client, follow } = await start();
+    await client.create('/t/a', 'old', { parents: true });
+    const getData = client.getData.bind(client);
+    client.getData = async (path, options) => {
+      if (path !== '/t/a') return getData(path, options);
+      await client.create('/t/b', 'first');
+      for (const other of ['/x', '/y']) await client.create(other, new Uint8Array(300_000));
+      await client.setData('/t/a', 'second');
+      return getData(path, options);
+    };
+    const { take } = follow(client, '/t');
+    expect(await take(1)).toEqual(['CREATED /t=@0, CREATED /t/a=second@1, CREATED /t/b=first@0']);
+    await client.delete('/t/b');
+    expect(await take(1)).toEqual(['DELETED /t/b']);
   });
 
   test('has up to nodesMax znodes', async () => {
@@ -460,12 +512,32 @@ describe('the stored log', () => {
     expect(await follow(reader, '/n').take(1)).toEqual(['CREATED /n=300@300']);
   });
 
+  test('is found beyond a server that does not support it, also by several loops at once', async () => {
+    const { connectThrough, faults, follow, after, clock } = await withHistory();
+    faults.onCall = (sid, { operation, file }) => (operation === 'open' && sid === 1 && file?.startsWith('segment') ? 'IO' : undefined);
+    for (let laterMs = 0; laterMs < 4 * OPENING_MS; laterMs += 0.5) {
+      const old = Number.isInteger(laterMs) ? 2 : 3;
+      const reader = await connectThrough((request, sid) => (sid === old ? asApache(request) : request));
+      const first = () => follow(reader, '/n', { after }).loop.next();
+      const later = async () => {
+        await new Promise<void>((resolve) => clock.setTimer(laterMs, resolve));
+        return first();
+      };
+      const firsts = await clock.settle(Promise.all([first(), later()]));
+      expect(firsts.map(({ value }) => textOf(value.changes))).toEqual(['CHANGED /n=1@1', 'CHANGED /n=1@1']);
+    }
+  });
+
   test('that fails stops no server, and is read at another', async () => {
     const { faults, connect, follow, after, serverOf, count } = await withHistory();
     let failing = [1, 2, 3];
     faults.onCall = (sid, { operation }) => (operation === 'open' && failing.includes(sid) ? 'IO' : undefined);
     const reader = await connect({ server: 1 });
-    await expect(follow(reader, '/n', { after }).next()).rejects.toMatchObject({ code: 'UNREADABLE', message: /cannot read its log/ });
+    await expect(follow(reader, '/n', { after }).next()).rejects.toMatchObject({
+      code: 'UNREADABLE',
+      message: expect.stringContaining('cannot read its log'),
+    });
+    expect(serverOf(reader)).toBe(1);
     failing = [1, 3];
     expect(await follow(reader, '/n', { after }).take(2)).toEqual(counted('/n', 1, 2));
     expect(serverOf(reader)).toBe(2);
@@ -519,6 +591,17 @@ describe('the stored log', () => {
     expect(reads).toHaveLength(1);
   });
 
+  test('that is slow keeps the order of the calls behind it', async () => {
+    const { client, follow, after, store, clock } = await withOwnStore();
+    store.readLog = (read) => clock.setTimer(500, read);
+    const failing = follow(client, '/n', { after })
+      .loop.next()
+      .catch((error) => error);
+    await clock.advance(100);
+    const [read, written] = await clock.settle(Promise.all([client.getData('/n'), client.setData('/n', 'later')]));
+    expect([String(read.data), written.version, await clock.settle(failing)]).toMatchObject(['50', 51, { code: 'TOO_OLD' }]);
+  });
+
   test('that is slow, or throws, stops no server', async () => {
     const { client, follow, after, store, clock, count } = await withOwnStore();
     store.readLog = (read) => clock.setTimer(900, read);
@@ -570,23 +653,11 @@ describe('the loop', () => {
   });
 
   test("says so too at the NO_NODE of Apache's servers", async () => {
-    const { ensemble, clock, client, follow } = await start();
-    const inner = ensemble.connector();
-    const connect: typeof inner.connect = (index, handler) => {
-      const connection = inner.connect(index, handler);
-      return {
-        close: () => connection.close(),
-        send: (message) =>
-          connection.send(
-            message.kind === 'request' && message.request.type === OpCode.getData
-              ? { ...message, request: { ...message.request, path: '/missing' } }
-              : message,
-          ),
-      };
-    };
-    const reader = await (client.constructor as typeof Client).connect({ connector: { servers: 3, connect }, clock, logger: QUIET });
-    await expect(follow(reader, '/n').next()).rejects.toMatchObject({ code: 'UNSUPPORTED', message: /Apache/ });
-    await reader.close();
+    const { connectThrough, follow } = await start();
+    await expect(follow(await connectThrough(asApache), '/n').next()).rejects.toMatchObject({
+      code: 'UNSUPPORTED',
+      message: expect.stringContaining('Apache'),
+    });
   });
 
   test('throws at the end of its session', async () => {

@@ -114,7 +114,7 @@ export class ChangePages {
    */
   async after(place: Cursor | 'NOW'): Promise<ChangesPage> {
     for (;;) {
-      let page = await this.#ask(place);
+      let page = await this.#askBesideSearches(place);
       if (place !== 'NOW' && (page.refusal === 'TOO_OLD' || page.refusal === 'UNREADABLE'))
         page = page.isSessionLocal ? { ...page, reason: `${page.reason}, and ${STAYS}` } : await this.#search(place, page);
       if (page.refusal === undefined) return page;
@@ -124,7 +124,24 @@ export class ChangePages {
     }
   }
 
-  /** Tries each server once. One that took a snapshot from its leader has lost its log. */
+  /** Asks again if the search of another loop may have led to a server that refuses. */
+  async #askBesideSearches(place: Cursor | 'NOW'): Promise<ChangesPage | PageRefusal> {
+    for (let awaited: Promise<unknown> | undefined; ;) {
+      try {
+        return await this.#ask(place);
+      } catch (error) {
+        const search = searches.get(this.#client);
+        if (!isRefusal(error) || search === undefined || search === awaited) throw error;
+        awaited = search;
+        await unlessAborted(search, this.options);
+      }
+    }
+  }
+
+  /**
+   * Tries each server once, because one that took a snapshot from its leader has lost its log. A
+   * search that fails ends at the server where it began.
+   */
   #search(place: Cursor, refusal: PageRefusal): Promise<ChangesPage | PageRefusal> {
     const earlier = searches.get(this.#client) ?? Promise.resolve();
     const { machine } = this.#dispatch;

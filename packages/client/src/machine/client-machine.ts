@@ -341,9 +341,10 @@ export class ClientMachine {
 
   // From one connection to the next
 
-  /** The servers that the client can try, by their indexes. The connected one comes first. */
+  /** The servers that the client can try, by their indexes. The connected one comes last. */
   get servers(): readonly number[] {
-    return [...new Set([this.#link.server, ...this.#link.rotation.servers])];
+    const { server, rotation } = this.#link;
+    return [...rotation.servers.filter((other) => other !== server), server];
   }
 
   /**

@@ -504,6 +504,20 @@ describe('the stored log', () => {
     await expect(follow(reader, '/n', { after }).next()).rejects.toMatchObject({ code: 'TOO_OLD' });
   });
 
+  test('is found at a server that is behind the client for a moment', async () => {
+    const { ensemble, disks, connect, follow, after, clock } = await withHistory();
+    for (const sid of [1, 2]) {
+      ensemble.crash(sid);
+      disks.delete(sid);
+      ensemble.restart(sid);
+      await clock.settle(ensemble.ready({ server: sid }));
+    }
+    await clock.settle(ensemble.handOver({ to: 1 }));
+    ensemble.stallDisk(3, { flushMs: 20 });
+    const reader = await connect({ server: 1 });
+    expect(await follow(reader, '/n', { after }).take(1)).toEqual(counted('/n', 1, 1));
+  });
+
   test('is not sought at another server by a local session, which the move would end', async () => {
     const { connect, follow, after } = await withHistory({ historyBytesMin: 0, localSessions: true });
     const reader = await connect();

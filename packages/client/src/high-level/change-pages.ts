@@ -21,6 +21,7 @@ import type { Client } from '../client.js';
 import { addChroot, outerPath, removeChroot } from '../connection/chroot.js';
 import type { Dispatch } from '../machine/dispatch.js';
 import { unlessAborted, waitFor } from '../waiting/aborts.js';
+import { pause } from '../waiting/timers.js';
 
 /** One change of a znode. `version` is that of its Stat after the change. */
 export type Change =
@@ -55,6 +56,9 @@ const STEPS = {
   OTHER_HISTORY: `They were restored or replaced: ${LIST_AGAIN}`,
   UNREADABLE: `If that stays so, ${LIST_AGAIN}`,
 } as const;
+
+/** The pause before each attempt to move the session to one server. */
+const MOVE_PAUSES_MS = [0, 50, 100, 200, 400];
 
 /** The last search of each client. Two at once would take the session from each other. */
 const searches = new WeakMap<Client, Promise<unknown>>();
@@ -148,11 +152,8 @@ export class ChangePages {
     const search = async (): Promise<ChangesPage | PageRefusal> => {
       await unlessAborted(earlier, this.options);
       for (const server of machine.servers) {
-        await this.#client.connected(this.options);
-        await unlessAborted(new Promise<void>((resolve) => machine.moveTo(server, resolve)), this.options);
-        // During an upgrade, a server may lack the grant or the feature.
-        const page = await this.#ask(place).catch((error) => (isRefusal(error) ? refusal : Promise.reject(error)));
-        if (page.refusal === undefined) return page;
+        const page = await this.#askAt(server, place);
+        if (page !== undefined) return page;
       }
       return refusal;
     };
@@ -162,6 +163,21 @@ export class ChangePages {
       Promise.allSettled([earlier, searching]).then(() => {}),
     );
     return searching;
+  }
+
+  /** Returns the page of one server, if it has one. It refuses the session while it is behind. */
+  async #askAt(server: number, place: Cursor): Promise<ChangesPage | undefined> {
+    const { machine } = this.#dispatch;
+    for (const pauseMs of MOVE_PAUSES_MS) {
+      if (pauseMs > 0) await pause(this.#client.clock, pauseMs, this.options);
+      await this.#client.connected(this.options);
+      const hasOpened = await unlessAborted(new Promise<boolean>((resolve) => machine.moveTo(server, resolve)), this.options);
+      // During an upgrade, a server may lack the grant or the feature.
+      const page = await this.#ask(place).catch((error) => (isRefusal(error) ? undefined : Promise.reject(error)));
+      if (page !== undefined && page.refusal === undefined) return page;
+      if (!hasOpened || machine.servers[0] === server) break;
+    }
+    return undefined;
   }
 
   async #ask(place: Cursor | 'NOW'): Promise<ChangesPage | PageRefusal> {

@@ -350,10 +350,11 @@ export class ClientMachine {
   /**
    * Moves the session to a server, if that can be reached while the connected one still serves.
    *
-   * @param done called when later calls go to that server, or when the move is given up.
+   * @param done called with true when later calls wait for that server, which may still refuse the
+   * session. Called with false if no move is needed, or if it is given up.
    */
-  moveTo(server: number, done: () => void): void {
-    if (!this.#link.isReady || this.#isEnding || server === this.#link.server) this.#clock.defer(done);
+  moveTo(server: number, done: (hasOpened: boolean) => void): void {
+    if (!this.#link.isReady || this.#isEnding || server === this.#link.server) this.#clock.defer(() => done(false));
     else this.#moves.move.start([server], this.#link.attemptMs, done);
   }
 

@@ -19,7 +19,7 @@ export class ServerMove {
   readonly #clock: Clock;
   readonly #onChange: () => void;
   #attempt: Attempt | undefined;
-  #onSettled: (() => void) | undefined;
+  #onSettled: ((hasOpened: boolean) => void) | undefined;
 
   /** @param onChange called when `isOpen` may have changed, except by `stop` and `take`. */
   constructor(connector: Connector, clock: Clock, onChange: () => void) {
@@ -38,7 +38,7 @@ export class ServerMove {
    *
    * @param onSettled called once, when the first attempt has opened its connection or has ended.
    */
-  start([server, ...others]: readonly number[], attemptMs: number, onSettled?: () => void): void {
+  start([server, ...others]: readonly number[], attemptMs: number, onSettled?: (hasOpened: boolean) => void): void {
     this.stop();
     this.#onSettled = onSettled;
     if (server !== undefined) this.#open(server, attemptMs, () => this.start(others, attemptMs));
@@ -54,7 +54,8 @@ export class ServerMove {
   }
 
   #settle(): void {
-    if (this.#onSettled !== undefined) this.#clock.defer(this.#onSettled);
+    const [onSettled, { isOpen }] = [this.#onSettled, this];
+    if (onSettled !== undefined) this.#clock.defer(() => onSettled(isOpen));
     this.#onSettled = undefined;
   }
 

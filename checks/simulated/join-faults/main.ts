@@ -13,14 +13,14 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { picture } from '@quorate/testkit';
-import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';
 import { command, whole } from '../../harness/command-line.ts';
-import type { Mutant } from '../../harness/mutant.ts';
 import { StaleMutants } from '../../harness/patch.ts';
-import { serveChildren } from '../../harness/serve-children.ts';
+import { findMutants, playSeeds, type SeedRange } from '../../harness/seed-pool.ts';
 import { drawHistory, play, SICK_EVERY, shrink } from './history.ts';
 import { MUTANTS } from './mutants.ts';
 import type { Summary } from './worker.ts';
+
+const WORKER = new URL('./worker.ts', import.meta.url);
 
 /** The seeds within which each mutant must be found. */
 const MUTANT_SEEDS = 300;
@@ -44,16 +44,9 @@ await command(async () => {
     jobs: whole('jobs', values.jobs, 1),
     stride: values.sick ? SICK_EVERY : 1,
   };
-  return values.mutants ? findMutants(range) : runCampaign(range);
+  if (!values.mutants) return runCampaign(range);
+  return findMutants(WORKER, MUTANTS, { ...range, count: MUTANT_SEEDS }, (seed) => play(drawHistory(seed)));
 }, StaleMutants);
-
-interface Range {
-  readonly from: number;
-  readonly count: number;
-  readonly jobs: number;
-  /** Only the multiples of this number are played. */
-  readonly stride: number;
-}
 
 /** Prints the events of one history, and writes its picture. */
 function showSeed(seed: number, shrinks: boolean): boolean {
@@ -68,8 +61,8 @@ function showSeed(seed: number, shrinks: boolean): boolean {
   return violation === undefined;
 }
 
-async function runCampaign(range: Range): Promise<boolean> {
-  const summaries = await playSeeds(range, undefined, ({ history, violation }) => {
+async function runCampaign(range: SeedRange): Promise<boolean> {
+  const summaries = await playSeeds<Summary>(WORKER, range, ({ history, violation }) => {
     if (violation === undefined) return;
     console.log(`seed ${history.seed} (${history.steps.map(([name]) => name).join('; ')}): ${violation.property}: ${violation.message}`);
     console.log(`  npm run check join-faults -- --seed ${history.seed} --shrink`);
@@ -84,41 +77,4 @@ async function runCampaign(range: Range): Promise<boolean> {
     `${hours.toFixed(1)} virtual hours, ${writes} acknowledged writes checked\n${summaries.length - failed} passed, ${failed} failed`,
   );
   return failed === 0;
-}
-
-async function findMutants(range: Range): Promise<boolean> {
-  let survivors = 0;
-  for (const mutant of MUTANTS) {
-    const summaries = await playSeeds({ ...range, count: MUTANT_SEEDS }, mutant, () => {});
-    const found = summaries.find(({ violation }) => violation !== undefined);
-    // A seed that fails without the mutant proves nothing.
-    const isFound = found !== undefined && play(found.history).violation === undefined;
-    if (!isFound) survivors++;
-    const verdict = isFound ? `${found.violation?.property} at seed ${found.history.seed}` : `NOT FOUND in ${MUTANT_SEEDS} seeds`;
-    console.log(`${mutant.id}: ${verdict}`);
-  }
-  return survivors === 0;
-}
-
-/** Plays seeds in child processes. With a mutant, it stops at the first violation. */
-function playSeeds(
-  { from, count, jobs, stride }: Range,
-  mutant: Mutant | undefined,
-  onSummary: (summary: Summary) => void,
-): Promise<Summary[]> {
-  return inTemporaryFolder(async (folder) => {
-    const summaries: Summary[] = [];
-    let next = Math.ceil(from / stride);
-    let end = next + count;
-    await serveChildren<number, Summary>(await bundle(new URL('./worker.ts', import.meta.url), { folder, mutant }), {
-      jobs,
-      take: () => (next < end ? stride * next++ : undefined),
-      onOutcome(summary) {
-        summaries.push(summary);
-        onSummary(summary);
-        if (mutant !== undefined && summary.violation !== undefined) end = next;
-      },
-    });
-    return summaries;
-  });
 }

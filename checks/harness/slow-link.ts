@@ -69,7 +69,8 @@ export class Wire {
   }
 }
 
-function dataBytesOf(value: unknown): number {
+/** Returns the length of all byte arrays in a message. */
+export function dataBytesOf(value: unknown): number {
   if (value instanceof Uint8Array) return value.length;
   return typeof value === 'object' && value !== null ? Object.values(value).reduce<number>((sum, part) => sum + dataBytesOf(part), 0) : 0;
 }

@@ -2,6 +2,7 @@
 import type { Mutant } from '../../harness/mutant.ts';
 import * as crash from '../../real/crash/mutants.ts';
 import * as flood from '../../real/flood/mutants.ts';
+import * as changes from '../change-faults/mutants.ts';
 import * as deployments from '../join-faults/mutants.ts';
 import * as storage from '../storage/mutants.ts';
 import { isSimulated, isTested, MUTANTS, REMIX_MUTANTS } from './catalogue.ts';
@@ -12,6 +13,7 @@ export const RUNS: Readonly<Record<string, readonly Mutant[]>> = {
   mutants: MUTANTS.filter(isSimulated),
   'model --mutants': REMIX_MUTANTS,
   'join-faults --mutants': deployments.MUTANTS,
+  'change-faults --mutants': changes.MUTANTS,
   'storage --mutants': storage.MUTANTS,
   'crash --mutants --rounds 100': crash.MUTANTS,
   'crash --mutants --trace': crash.FLUSH_MUTANTS,

@@ -22,6 +22,15 @@ export function fromBase64(text: string): Uint8Array {
   }
 }
 
+/** Returns the data as text if it is valid UTF-8, otherwise as base64. */
+export function dataJson(data: Uint8Array): { readonly data: string } | { readonly base64: string } {
+  try {
+    return { data: new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(data) };
+  } catch {
+    return { base64: toBase64(data) };
+  }
+}
+
 /** Returns a table of offsets, bytes and printable characters, as zkCli.sh shows it. */
 export function hexDump(data: Uint8Array): string {
   if (data.length === 0) return '';

@@ -1,16 +1,17 @@
-/** The shell's commands. Their names and options are those of zkCli.sh. */
+/** The shell's commands. Their names and options are those of zkCli.sh, which lacks `changes`. */
 import type { ParseArgsConfig } from 'node:util';
 import { allChildren, type Client, inBatches, pathBatches, unless, type WatchEvent } from '@quorate/client/internal';
-import { type Acl, CreateMode, isZooKeeperError, joinPath, permissionLetters, WatcherType } from '@quorate/protocol/internal';
+import { type Acl, CreateMode, isZooKeeperError, joinPath, parseAcl, permissionLetters, WatcherType } from '@quorate/protocol/internal';
 import { FULL_VERSION } from '@quorate/system/internal';
 import { numberOf } from './given-numbers.js';
 import { UsageError } from './io.js';
-import { fromBase64, hexDump, toBase64 } from './shell-binary.js';
+import { dataJson, fromBase64, hexDump, toBase64 } from './shell-binary.js';
+import { changes } from './shell-changes.js';
 import { config, RECONFIG_OPTIONS, RECONFIG_USAGE, reconfig } from './shell-config.js';
 import { deleteQuota, listQuota, QUOTA_FLAGS, QUOTA_NUMBERS, setQuota } from './shell-quota.js';
-import { aclText, parseAcl, statJson, statText, withStat } from './shell-text.js';
+import { aclText, statJson, statText, withStat } from './shell-text.js';
 
-/** The result of a command, as text and as a JSON value. */
+/** The result of a command, as text and as a JSON value. `''` and undefined print nothing. */
 export interface Answer {
   readonly text: string;
   readonly json: unknown;
@@ -27,6 +28,8 @@ export interface Invocation {
   readonly shown?: (text: string) => string;
   /** Reads a text file. Absent in the playground, which runs these commands in a browser. */
   readonly readFile?: (path: string) => Promise<string>;
+  /** Prints answers until the user stops it, which aborts the signal. Absent in the playground. */
+  readonly follow?: (answers: (signal: AbortSignal) => AsyncIterable<Answer>) => Promise<void>;
 }
 
 export interface Command {
@@ -73,6 +76,12 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     args: [1, 1],
     options: { children: flag('c'), data: flag('d'), any: flag('a'), local: flag('l') },
     run: removeWatches,
+  },
+  changes: {
+    usage: 'changes [-a NOW|cursor] [-n nodesMax] path',
+    args: [1, 1],
+    options: { after: text('a'), nodes: text('n') },
+    run: changes,
   },
   setquota: { usage: 'setquota [-n|-N znodes] [-b|-B bytes] path', args: [1, 1], options: QUOTA_NUMBERS, run: setQuota },
   listquota: { usage: 'listquota path', args: [1, 1], run: listQuota },
@@ -231,15 +240,6 @@ async function whoAmI({ client, shown = String }: Invocation): Promise<Answer> {
 
 function version(): Promise<Answer> {
   return Promise.resolve({ text: `ZooKeeper CLI version: ${FULL_VERSION}`, json: { version: FULL_VERSION } });
-}
-
-/** Returns the data as text if it is valid UTF-8, otherwise as base64. */
-function dataJson(data: Uint8Array): object {
-  try {
-    return { data: new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(data) };
-  } catch {
-    return { base64: toBase64(data) };
-  }
 }
 
 function versionOf({ version: given }: Invocation['values']): { readonly version?: number } {

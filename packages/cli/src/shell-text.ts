@@ -5,10 +5,8 @@ import {
   type ErrorName,
   formatSessionId,
   formatZxid,
-  hasDigestHash,
   isZooKeeperError,
   permissionLetters,
-  permissionsOf,
   type Stat,
 } from '@quorate/protocol/internal';
 import type { Answer, Invocation } from './shell-commands.js';
@@ -45,24 +43,6 @@ function dateText(ms: number): string {
   return `${day} ${month} ${date} ${time} UTC ${year}`;
 }
 
-/**
- * Parses `scheme:id:perms,…`; an id may contain colons, and the commas of a name like `CN=a,O=b`.
- * Returns an error message if the text is invalid.
- */
-export function parseAcl(text: string): readonly Acl[] | string {
-  const entries: Acl[] = [];
-  for (const part of text.split(/,(?!\s*[\w.]+=)/)) {
-    const match = /^([^:]+):(.*):([cdrwa]+)$/.exec(part.trim());
-    if (match === null) return `${JSON.stringify(part)} must be scheme:id:permissions, like world:anyone:cdrwa`;
-    const [, scheme = '', id = '', letters = ''] = match;
-    if (scheme === 'digest' && !hasDigestHash(id))
-      return 'a digest id must be user:hash, and this prints the hash: printf %s USER:PASSWORD | openssl sha1 -binary | base64';
-    const perms = permissionsOf(letters);
-    entries.push({ perms, id: { scheme, id } });
-  }
-  return entries;
-}
-
 export function aclText(acl: readonly Acl[], shown: (text: string) => string): string {
   return acl.map(({ perms, id }) => `'${shown(id.scheme)},'${shown(id.id)}\n: ${permissionLetters(perms)}`).join('\n');
 }
@@ -97,6 +77,8 @@ const reconfigSentences: Partial<Record<ErrorName, string>> = {
 export function errorText(error: unknown): string {
   if (isZooKeeperError(error) && error.operation === 'reconfig' && error.code in reconfigSentences)
     return `${reconfigSentences[error.code]}\n${error.message}`;
+  // The refusal shows the grant to add.
+  if (isZooKeeperError(error) && error.operation === 'changes') return error.message;
   for (const [code, sentence] of Object.entries(sentences))
     if (isZooKeeperError(error, code as keyof typeof sentences)) return `${sentence}: ${error.path ?? ''}`;
   return (error as Error).message;

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { createInterface, type Interface } from 'node:readline';
 import { parseArgs } from 'node:util';
-import { type Client, isFinal, LoginError, onAbort, onEnd } from '@quorate/client/internal';
+import { ChangesError, type Client, forwardAbort, isFinal, LoginError, onAbort, onEnd, unlessAborted } from '@quorate/client/internal';
 import { printable } from '@quorate/ports/internal';
 import { isZooKeeperError } from '@quorate/protocol';
 import { fileText } from '@quorate/protocol/internal';
@@ -132,6 +132,9 @@ function valueOf(args: readonly string[], at: number, name: string): string {
   return value;
 }
 
+/** The standard output has failed, so it cannot show this error. */
+class OutputError extends Error {}
+
 class Shell {
   readonly #client: Client;
   readonly #io: Io;
@@ -139,6 +142,7 @@ class Shell {
   readonly #history: string[] = [];
   /** The exit code of the first command that failed. */
   #failure: ExitCode = ExitCode.OK;
+  #terminal: Interface | undefined;
 
   constructor(client: Client, io: Io, options: Options) {
     this.#client = client;
@@ -153,6 +157,7 @@ class Shell {
   async runLines(): Promise<ExitCode> {
     const { stdin, stdout } = this.#io;
     const terminal = isTerminal(stdin) && isTerminal(stdout) ? this.#openTerminal() : undefined;
+    this.#terminal = terminal;
     let isOver = false;
     const end = (): void => {
       isOver = true;
@@ -254,19 +259,52 @@ class Shell {
       args: positionals,
       shown: isTerminal(this.#io.stdout) ? printable : String,
       readFile: async (path) => fileText(readSmallFile(path), path),
+      follow: (answers) => this.#follow(answers),
       onEvent: (event) => this.#showAnswer({ text: eventText(event), json: { event } }),
     });
   }
 
-  #showAnswer({ text, json }: Answer): void {
-    if (this.#options.json) this.#printLine(this.#io.stdout, JSON.stringify(json));
-    else if (text !== '') this.#printLine(this.#io.stdout, text);
+  /**
+   * Prints answers until a signal, Ctrl-C at the prompt's terminal, or the end of the output's
+   * reader. It asks for the next answer only when the last one is written.
+   */
+  async #follow(answers: (signal: AbortSignal) => AsyncIterable<Answer>): Promise<void> {
+    const stopping = new AbortController();
+    const { signal } = stopping;
+    const stop = (): void => stopping.abort();
+    const ignoreSignals = forwardAbort(stopping, this.#io.stop);
+    this.#terminal?.on('SIGINT', stop).on('close', stop);
+    try {
+      for await (const answer of answers(signal)) {
+        const written = new Promise<Error | null | undefined>((resolve) =>
+          writeLines(this.#io.stdout, `${this.#textOf(answer)}\n`, resolve),
+        );
+        const error: NodeJS.ErrnoException | null | undefined = await unlessAborted(written, { signal });
+        if (error?.code === 'EPIPE') return;
+        if (error) throw new OutputError(`the output cannot be written: ${error.message}. Go on from its last cursor with -a`);
+      }
+    } catch (error) {
+      if (!signal.aborted) throw error;
+    } finally {
+      ignoreSignals();
+      this.#terminal?.off('SIGINT', stop).off('close', stop);
+    }
+  }
+
+  #showAnswer(answer: Answer): void {
+    const text = this.#textOf(answer);
+    if (text !== '') this.#printLine(this.#io.stdout, text);
+  }
+
+  #textOf(answer: Answer): string {
+    return this.#options.json ? (JSON.stringify(answer.json) ?? '') : answer.text;
   }
 
   #showError(error: unknown): void {
     const { stdout, stderr } = this.#io;
-    if (!this.#options.json || error instanceof UsageError) return this.#printLine(stderr, errorText(error));
-    const code = isZooKeeperError(error) ? error.code : undefined;
+    if (!this.#options.json || error instanceof UsageError || error instanceof OutputError)
+      return this.#printLine(stderr, errorText(error));
+    const code = isZooKeeperError(error) || error instanceof ChangesError ? error.code : undefined;
     this.#printLine(stdout, JSON.stringify({ error: { code, message: (error as Error).message } }));
   }
 

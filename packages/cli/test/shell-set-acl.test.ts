@@ -1,7 +1,7 @@
+import { parseAcl } from '@quorate/protocol/internal';
 import { Ensemble, READ_ACL_UNSAFE } from 'quorate';
 import { expect, test, vi } from 'vitest';
 import { commands } from '../src/shell-commands.js';
-import { parseAcl } from '../src/shell-text.js';
 
 test.each([true, false])('setAcl reaches the children only with -R (%s), and passes over one that is deleted', async (recursive) => {
   await using ensemble = await Ensemble.start({ servers: 1 });

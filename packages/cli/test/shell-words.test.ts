@@ -1,7 +1,7 @@
+import { parseAcl } from '@quorate/protocol/internal';
 import { Ensemble } from 'quorate';
 import { describe, expect, test, vi } from 'vitest';
 import { complete } from '../src/shell-completion.js';
-import { parseAcl } from '../src/shell-text.js';
 import { wordsOf } from '../src/shell-words.js';
 
 describe('a line', () => {
@@ -38,7 +38,7 @@ test('an ACL may have colons in its ids', () => {
     { perms: 1, id: { scheme: 'digest', id: 'bob:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=' } },
     { perms: 2, id: { scheme: 'ip', id: '::1' } },
   ]);
-  expect(parseAcl('world:anyone')).toBe('"world:anyone" must be scheme:id:permissions, like world:anyone:cdrwa');
+  expect(parseAcl('world:anyone')).toBe('entry 1 of the ACL must be scheme:id:permissions, like world:anyone:cdrwa');
 });
 
 test('a digest id with a password is refused, and not repeated', () => {

@@ -11,6 +11,7 @@ import {
 } from '@quorate/client/internal';
 import { TCP_OPTION_NAMES, type TcpConnectorOptions } from '@quorate/connect/internal';
 import { type OptionNames, refuseUnknown } from '@quorate/protocol/internal';
+import type { ChosenOptions } from '@quorate/server';
 import type { Logger } from '@quorate/system/internal';
 import { checkLoggerOption, ignoringErrors } from '@quorate/system/internal';
 import { type Ensemble, EnsembleError, type EnsembleOptions } from 'quorate';
@@ -25,12 +26,21 @@ export interface OpenEnsembleOptions extends TcpConnectorOptions, CallOptions {
   readonly ensemble?: Omit<EnsembleOptions, 'servers'> | undefined;
   /** The logger of the server of `file:` or `join`. By default, warnings go to the console. */
   readonly logger?: Logger | undefined;
+  /**
+   * The clients that may call `changes`, for `memory`, `file:` and `join`: an ACL for the root of
+   * each subtree. The directory of `file:` keeps the last value, and `{}` ends all grants.
+   */
+  readonly changeReaders?: ChosenOptions['changeReaders'];
+  /** The length of the log that is kept for `changes`, in bytes. `file:` keeps the last value. */
+  readonly historyBytesMin?: number | undefined;
 }
 
 /** The names include three settings of a coordinator, which reach the place from here too. */
 const OPTION_NAMES: OptionNames<OpenEnsembleOptions & Pick<PlaceOptions, 'minFencingToken' | 'memoryBytes' | 'exitTimeoutMs'>> = {
   ensemble: true,
   logger: true,
+  changeReaders: true,
+  historyBytesMin: true,
   ...TCP_OPTION_NAMES,
   ...CALL_OPTION_NAMES,
   minFencingToken: true,

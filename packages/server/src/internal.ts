@@ -40,6 +40,7 @@ export { type ClientWrite, isWrite } from './messages/forwarded-request.js';
 export { serverMessageBytes } from './messages/message-bytes.js';
 export { Journal, type JournalEvent, SAMPLE_MS, type Sample } from './monitoring/journal.js';
 export { quantileMs } from './monitoring/latency-counts.js';
+export { HISTORY_BYTES_MAX, type HistoryOptions } from './options/history-options.js';
 export { CHOSEN_OPTION_RULES, checkChosenOption, chosenOptions } from './options/option-rules.js';
 export type { Outlook } from './outlook.js';
 export {

@@ -224,7 +224,9 @@ function isRefusal(error: unknown): boolean {
 function noGrant(root: string): ZooKeeperError {
   const option = `changeReaders: { ${JSON.stringify(root)}: [{ perms: Permission.READ, id: { scheme: 'digest', id: digestId('USER:PASSWORD') } }] }`;
   const line = `quorate.changeReaders.${root.replace(/[\\ =:]/g, '\\$&')}=digest:USER:HASH:r`;
-  const step = `Give each server the option ${option}, or in zoo.cfg the line ${line}, and log in as that user`;
+  const step =
+    `Give the option ${option} to each server, or with memory, file: and { join } to openCoordinator or openEnsemble. ` +
+    `In zoo.cfg, add the line ${line} with the USER:HASH that digestId returns. Then call client.addAuth('digest', 'USER:PASSWORD')`;
   const message = `changes ${root}: NO_AUTH, the server does not grant this client the history of that subtree. ${step}`;
   return new ZooKeeperError('NO_AUTH', message, { path: root, operation: 'changes' });
 }

@@ -20,6 +20,7 @@ import {
 } from '@quorate/system/internal';
 import { interruptedCommand } from '../directory/directory-place.js';
 import { damageAdvice, interruptionAdvice } from '../directory/file-advice.js';
+import { readHistory } from '../directory/history-file.js';
 import { readablePart } from '../directory/readable-part.js';
 import { STORE } from '../join/instance-files.js';
 import { IDENTITY_FILE } from '../join/stored-identity.js';
@@ -54,6 +55,7 @@ export async function startFileServer(
   const config = checkedServerConfig({
     dataDir: resolve(dataDir),
     minFencingToken,
+    ...readHistory(directory),
     autocreate: true,
     client: false,
     tickTimeMs: TICK_TIME_MS,

@@ -14,7 +14,9 @@ import {
 } from '@quorate/client/internal';
 import { logTo, memoryLimits } from '@quorate/ports/internal';
 import { isZooKeeperError, ZooKeeperError } from '@quorate/protocol';
+import type { HistoryOptions } from '@quorate/server/internal';
 import { safeLogger, system, Volume } from '@quorate/system/internal';
+import { saveHistory } from '../directory/history-file.js';
 import { openLivenessSocket } from '../host/liveness-socket.js';
 import { localConnector } from '../host/local-connector.js';
 import type { JoinOptions } from '../join/join-options.js';
@@ -41,8 +43,16 @@ const RENEWAL_CHECK_MS = 1_000;
 /** The longest wait for the end of the sessions if a signal ends the process. */
 const SESSION_CLOSE_MS_MAX = 2_000;
 
-export function openFile(directory: string, options: PlaceOptions): Promise<Place> {
-  return new LocalPlace(directory, options, undefined).open([options.signal]);
+export async function openFile(directory: string, options: PlaceOptions, history?: HistoryOptions): Promise<Place> {
+  const place = await new LocalPlace(directory, options, undefined).open([options.signal]);
+  try {
+    // Only now is it known that the directory may be used for `file:`.
+    if (history !== undefined) await saveHistory(directory, history, safeLogger(options.logger));
+    return place;
+  } catch (error) {
+    await place.close();
+    throw error;
+  }
 }
 
 export async function openJoin(join: JoinOptions, options: PlaceOptions): Promise<Place> {

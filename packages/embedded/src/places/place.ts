@@ -1,13 +1,14 @@
 /** The interface through which a coordinator, or `openEnsemble`, reaches its servers. */
 import type { CallOptions, Client, ClientLogger, ClientOptions, Connector } from '@quorate/client';
 import type { TcpConnectorOptions } from '@quorate/connect';
+import type { HistoryOptions } from '@quorate/server/internal';
 import type { Ensemble, EnsembleOptions } from 'quorate';
 
 /** The options of a client. The place chooses timeouts that suit it, unless they are given. */
 export type SessionOptions = Omit<ClientOptions, 'connector'> & CallOptions;
 
 /** Each kind of place ignores the options that it has no use for. */
-export interface PlaceOptions extends TcpConnectorOptions {
+export interface PlaceOptions extends TcpConnectorOptions, HistoryOptions {
   readonly logger?: ClientLogger | undefined;
   /** A signal that ends the opening. It has no effect afterwards. */
   readonly signal?: AbortSignal | undefined;

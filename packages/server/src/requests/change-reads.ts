@@ -44,7 +44,8 @@ export interface ChangeReadsOptions {
   readonly clock: Clock;
   /** Returns the log. It is made after the server's other parts. */
   readonly deliveredLog: () => DeliveredLog;
-  readonly changeReaders?: ChangeReaders | undefined;
+  /** Returns the present grants. */
+  readonly changeReaders?: (() => ChangeReaders | undefined) | undefined;
   readonly onFailure: (error: Error) => void;
 }
 
@@ -88,7 +89,7 @@ export class ChangeReads {
     const wanted = parsePagePath(path);
     if (wanted === undefined) return this.#end(pending, { err: ErrorCode.BAD_ARGUMENTS, response: undefined });
     const { root, after } = wanted;
-    if (!mayReadChanges(this.#options.changeReaders ?? {}, root, pending.authIds))
+    if (!mayReadChanges(this.#options.changeReaders?.() ?? {}, root, pending.authIds))
       return this.#end(pending, { err: ErrorCode.NO_AUTH, response: undefined });
     const scan = after === 'NOW' ? undefined : new ChangeScan(root, after);
     const leftMs = Math.min(STORE_WAIT_MS_MAX, timeOut / 6);

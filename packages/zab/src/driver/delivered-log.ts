@@ -17,15 +17,22 @@ interface Delivering {
 
 export class DeliveredLog {
   readonly #replica: Delivering;
+  readonly #storage: Storage;
   readonly #readStore: ReadHistory;
 
   /** @param historyBytesMin the length of the log that Quorate's own store is to keep. */
   constructor(replica: Delivering, storage: Storage, historyBytesMin = 0) {
     this.#replica = replica;
+    this.#storage = storage;
     this.#readStore =
       storage.keepHistory?.(historyBytesMin) ??
       // A user's store does not say why it lacks a place.
       (({ after, bytesMax }, done) => storage.readLog(after, bytesMax, (runs) => done(runs ?? 'TOO_OLD')));
+  }
+
+  /** Changes the length of the log that Quorate's own store is to keep. */
+  keep(historyBytesMin: number): void {
+    this.#storage.keepHistory?.(historyBytesMin);
   }
 
   /** The last txn, and the zxid before it; undefined if that txn is not in memory. */

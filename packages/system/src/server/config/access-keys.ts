@@ -13,7 +13,7 @@ const GRANTS: readonly Rule[] = [
     keys: `superUser superUser.N X509AuthenticationProvider.superUser DigestAuthenticationProvider.superDigest letAnySaslUserDoX
       enforce.auth.schemes SASLAuthenticationProvider.superPassword sasl.serverconfig quorum.auth.server.saslLoginContext
       clientPort secureClientPort server.N dynamicConfigFile metricsProvider.className metricsProvider.httpPort
-      ssl.trustStore.location ssl.quorum.trustStore.location metricsProvider.ssl.trustStore.location`,
+      ssl.trustStore.location ssl.quorum.trustStore.location metricsProvider.ssl.trustStore.location quorate.changeReaders.N`,
   },
   {
     keys: `allowSaslFailedClients kerberos.removeHostFromPrincipal kerberos.removeRealmFromPrincipal client.portUnification

@@ -48,6 +48,8 @@ const IS_SERVER = /^server\.\d+$/;
 const PROPERTIES = { file: 'JVMFLAGS', line: 0 };
 
 const IS_PATH = /(?:Dir|File|Path|\.location)$/;
+/** Keys whose values may have the hash of a password, which no message repeats. */
+const HAS_DIGEST = /superDigest|changeReaders/;
 /** Keys that must not be empty. An empty host would bind every address. */
 const NEEDS_VALUE = /(?:dataDir|Address|httpHost)$/;
 
@@ -113,7 +115,8 @@ export class ZooCfgKeys {
   #checkValue(entry: Setting): void {
     const { key, value } = entry;
     if (/password$/i.test(key)) return;
-    if (/^["'“„‘].*["'”“’]$/.test(value)) this.refuse(entry, `the quotes around ${value} are part of the value: leave them out`);
+    const shown = HAS_DIGEST.test(key) ? `the value of ${key}` : value;
+    if (/^["'“„‘].*["'”“’]$/.test(value)) this.refuse(entry, `the quotes around ${shown} are part of the value: leave them out`);
     else if (/\s(?:#|\/\/)/.test(value) || (IS_PATH.test(key) && /\s;/.test(value)))
       this.refuse(entry, 'a comment after a value is part of the value: put the comment on its own line');
     else if (value === '' && NEEDS_VALUE.test(key)) this.refuse(entry, `${key} is empty: give it a value, or remove the line`);

@@ -145,6 +145,10 @@ const own: readonly KeyGroup[] = [
   { keys: 'quorate.adminHosts', why: 'further host names of the admin port, separated by commas' },
   { keys: 'quorate.adminAllowChanges', why: '`true` allows changes in the [dashboard](dashboard.md) of the admin port' },
   { keys: 'quorate.insecurePeers', why: '`true` declares that the network between the servers is trusted' },
+  {
+    keys: 'quorate.changeReaders.N quorate.historyBytesMin',
+    why: '[the readers of changes](#readers-of-changes) in the subtree with the path `N`, and the length of the log that is kept for them',
+  },
 ];
 
 const ignored: readonly KeyGroup[] = [

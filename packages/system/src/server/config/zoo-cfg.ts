@@ -12,6 +12,7 @@ import { restricts } from './access-keys.js';
 import { addProperties, type JavaSettings, refuseUnread, takeJaas } from './java-settings.js';
 import { isStandalone, type ServerConfig } from './server-config.js';
 import { takeEnsemble } from './zoo-cfg-ensemble.js';
+import { takeHistory } from './zoo-cfg-history.js';
 import { takeAdmin, takeMetrics } from './zoo-cfg-http.js';
 import { isProperty, type ReadFile, type Setting, ZooCfgKeys } from './zoo-cfg-keys.js';
 import { takeLogins } from './zoo-cfg-logins.js';
@@ -81,6 +82,7 @@ export function readZooCfg(path: string, read: ReadFile = (file) => readFileSync
     ...takeAdmin(keys, quorumTls, java),
     ...takeMetrics(keys),
     ...takeRules(keys),
+    ...takeHistory(keys),
     ...takeLogins(keys, jaas, java),
   };
   takeFixed(keys);

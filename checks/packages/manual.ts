@@ -10,8 +10,8 @@ import { VITEST } from './suites.ts';
 
 const TIMEOUT_MS = 300_000;
 
-/** The pages whose JavaScript `machine-guide.ts` and `services.ts` run. */
-const RUN_ELSEWHERE = ['docs/machines/guide.md', 'docs/service/frameworks.md'];
+/** The pages whose JavaScript `machine-guide.ts`, `own-network.ts` and `services.ts` run. */
+const RUN_ELSEWHERE = ['docs/machines/guide.md', 'docs/machines/own-network.md', 'docs/service/frameworks.md'];
 
 /** @param project a folder with `quorate` and all packages that the pages import. */
 export async function checkManualTypes(project: string): Promise<void> {

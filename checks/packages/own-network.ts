@@ -1,4 +1,4 @@
-/** Runs the files of the page "On your own network" on the installed package. */
+/** Runs the files of the pages about one's own network on the installed package. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -13,9 +13,10 @@ import { runBlock, saveBlocks } from './manual.ts';
 import type { Load, LoadResult } from './own-network-load.ts';
 
 const PAGE = 'docs/primitives/own-network.md';
+const MACHINE_PAGE = 'docs/machines/own-network.md';
 const TIMEOUT_MS = 600_000;
 
-const blocks = (await codeBlocks()).filter(({ page }) => page === PAGE);
+const blocks = (await codeBlocks()).filter(({ page }) => page === PAGE || page === MACHINE_PAGE);
 
 /** Saves the page's files in a new folder of the project, as `runBlock` expects them. */
 function savePage(project: string): string {
@@ -25,7 +26,14 @@ function savePage(project: string): string {
 }
 
 export function tryOwnNetwork(project: string): Promise<void> {
-  return runBlock(savePage(project), blocks.find(({ file }) => file === 'main.mjs') as Block);
+  return runBlock(savePage(project), blocks.find(({ page, file }) => page === PAGE && file === 'main.mjs') as Block);
+}
+
+/** Tests the adapter, and runs the program that kills the processes of a machine. */
+export async function tryOwnMachine(project: string): Promise<void> {
+  const root = savePage(project);
+  for (const name of ['medium.test.mjs', 'main.mjs'])
+    await runBlock(root, blocks.find(({ page, file }) => page === MACHINE_PAGE && file === name) as Block);
 }
 
 /** Rejects if an acknowledged write is lost. */

@@ -11,7 +11,7 @@ import { tryWithoutKoffi } from './kerberos.ts';
 import { tryKeyValue } from './key-value.ts';
 import { checkManualTypes } from './manual.ts';
 import { checkNotices } from './notices.ts';
-import { loadOwnNetwork, tryOwnNetwork } from './own-network.ts';
+import { loadOwnNetwork, tryOwnMachine, tryOwnNetwork } from './own-network.ts';
 import { prepare } from './prepare.ts';
 import { checkVersion, filesContaining } from './project.ts';
 import { deadLinks, tryReadme } from './readme.ts';
@@ -60,6 +60,7 @@ describe.concurrent('the tarball', () => {
     await tryOwnNetwork(folder);
     await loadOwnNetwork(folder, 'NATS', { kills: 2, writesMin: 0 });
   });
+  test("has a machine on a network of one's own that survives kills", () => tryOwnMachine(folder));
   test('works in a bundle', () => tryBundler(folder, WORK, 'esbuild, ESM'));
   test.each(Object.entries(SET_UPS))('works with %s', async (_, program) => expect(await trySetUp(folder, WORK, program)).toBe(''));
   test('does not install koffi, and says how to get it', () => tryWithoutKoffi(folder));

@@ -69,7 +69,7 @@ export interface MemberHost {
   /** Called when the storage becomes slow or hangs, and with undefined when it is quick again. */
   onDiskTrouble?(trouble: DiskTrouble | undefined): void;
   /** Called after the transport and the store were closed. `ended` waits for it. */
-  release?(): Promise<void>;
+  release?(): Promise<unknown>;
 }
 
 /** @throws TypeError that names an invalid option. */

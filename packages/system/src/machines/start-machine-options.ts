@@ -1,9 +1,20 @@
 /** The options of `startMachine`, and their validation. */
 
+import { TLS_NAMES } from '@quorate/connect/internal';
 import type { MachineOptions, MemberSettings, MetricsRegistry } from '@quorate/machine';
 import { checkLogger } from '@quorate/ports/internal';
-import { checkByRules, checkObject, checkOption, checkText, checkWhole, type OptionRule, SID_MAX } from '@quorate/protocol/internal';
+import {
+  checkByRules,
+  checkObject,
+  checkOption,
+  checkText,
+  checkWhole,
+  type OptionRule,
+  refuseUnknown,
+  SID_MAX,
+} from '@quorate/protocol/internal';
 import type { Sid } from '@quorate/server';
+import { checkEnsembleMedium, type EnsembleMedium } from '@quorate/zab/internal';
 import type { Logger } from '../logging/logger.js';
 import { checkProtection, PORT_RULES } from '../net/members/port-options.js';
 import { isWildcard, parseEndpoint } from '../net/peers/peer-address.js';
@@ -32,15 +43,31 @@ export interface StartMachineOptions extends MachineOptions, MemberSettings {
   readonly logger?: Logger | undefined;
 }
 
-/** The rule of an option that `MachineMember` checks, or `addressesOf`. */
+/** The options that would have no effect on a medium. Some of them promise protection. */
+const OF_A_PORT = ['secret', 'tls', 'insecurePeers', 'bindHost'] as const;
+
+/**
+ * The options of a replica whose peers are on your own network.
+ *
+ * @inline
+ */
+export interface MediumMachineOptions extends Omit<StartMachineOptions, 'peers' | 'secret' | 'tls' | 'insecurePeers' | 'bindHost'> {
+  /** Your network. The replica then opens no port. */
+  readonly medium: EnsembleMedium;
+  /** The sid of each replica, this one included. At the first start they are the voters. */
+  readonly peers: readonly Sid[];
+}
+
+/** The rule of an option that `MachineMember` checks, or its network. */
 function checkedLater(): void {}
 
-const RULES: Readonly<Record<keyof StartMachineOptions, OptionRule>> = {
+const RULES: Readonly<Record<keyof StartMachineOptions | keyof MediumMachineOptions, OptionRule>> = {
   ...PORT_RULES,
   sid: (name, value) => checkWhole(name, value, 1, SID_MAX),
   dataDir: checkText,
   logger: checkLogger,
   peers: checkedLater,
+  medium: checkedLater,
   autocreate: checkedLater,
   restore: checkedLater,
   registry: checkedLater,
@@ -61,17 +88,31 @@ const RULES: Readonly<Record<keyof StartMachineOptions, OptionRule>> = {
   onClockAhead: checkedLater,
 };
 
-const PEERS_RULE = "an object like { 1: '10.0.0.1:7001', 2: '10.0.0.2:7001', 3: '10.0.0.3:7001' }";
+const PEERS_RULE = "an object like { 1: '10.0.0.1:7001', 2: '10.0.0.2:7001', 3: '10.0.0.3:7001' }. A list of sids needs the option medium";
 
-/**
- * Validates the options, and returns the addresses by sid.
- *
- * @throws TypeError that names the option and its rule.
- */
-export function checkedPeers(options: StartMachineOptions): ReadonlyMap<Sid, string> {
+/** @throws TypeError that names the option and its rule. */
+export function checkMachineOptions(options: StartMachineOptions | MediumMachineOptions): void {
   checkObject('the options of startMachine', options);
   checkByRules('startMachine', options, RULES);
   for (const required of ['sid', 'dataDir'] as const) RULES[required](required, options[required]);
+}
+
+/** Validates the options of a medium, and returns the sids. */
+export function checkedSids(options: MediumMachineOptions): readonly Sid[] {
+  const { sid, medium, peers } = options;
+  checkEnsembleMedium(medium);
+  const excluded = OF_A_PORT.find((name) => Reflect.get(options, name) !== undefined);
+  if (excluded !== undefined)
+    throw new TypeError(`medium and ${excluded} exclude each other: the medium alone reaches the peers, and must protect their traffic`);
+  const isList = Array.isArray(peers) && peers.includes(sid) && new Set(peers).size === peers.length;
+  checkOption(isList, 'peers', `a list of different sids with this replica's, ${sid}, because a medium has no ports`, peers);
+  for (const peer of peers) checkWhole('each sid in peers', peer, 1, SID_MAX);
+  return peers.toSorted((one, other) => one - other);
+}
+
+/** Validates the options of a port, and returns the addresses by sid. */
+export function checkedPeers(options: StartMachineOptions): ReadonlyMap<Sid, string> {
+  refuseUnknown('startMachine', { tls: options.tls }, { tls: TLS_NAMES });
   const { sid } = options;
   const peers = addressesOf(options.peers);
   const listen = peers.get(sid);

@@ -1,26 +1,25 @@
-/** Runs a replica of a machine in this process, over TCP and files. */
+/** Runs a replica of a machine in this process, on files, and over TCP or a medium. */
 
-import { TLS_NAMES } from '@quorate/connect/internal';
 import { LOG_BYTES, type Machine, MachineMember, MEMBER_OPTION_NAMES, type MemberHost } from '@quorate/machine/internal';
 import { realClock, realRandom } from '@quorate/ports/internal';
-import { knownOf, refuseUnknown } from '@quorate/protocol/internal';
+import { knownOf } from '@quorate/protocol/internal';
 import { framed, paced } from '@quorate/zab/internal';
 import { DamageLog } from '../logging/damage-log.js';
 import { loggerOf, silent } from '../logging/logger.js';
 import { withoutRepeats } from '../logging/without-repeats.js';
-import { parseEndpoint } from '../net/peers/peer-address.js';
 import { openDirectoryStore } from '../store/directory-store.js';
 import { awaitRelease } from '../store/hung-disk.js';
 import { MachineLog } from './machine-log.js';
-import { MachinePeers } from './machine-peers.js';
-import { checkedPeers, type StartMachineOptions } from './start-machine-options.js';
+import { mediumNetwork, portNetwork } from './machine-network.js';
+import { checkMachineOptions, type MediumMachineOptions, type StartMachineOptions } from './start-machine-options.js';
 
 /** The wait of a full disk for a snapshot. The store gets one only when it has been made. */
 const ROOM_WAIT_MS = 60_000;
 
 /**
  * Starts a replica, and resolves when its port is open and its directory is read. It may still be
- * waiting for the others then. Calls wait with it, and so does `ready`.
+ * waiting for the others then. Calls wait with it, and so does `ready`. With `medium`, it opens no
+ * port.
  *
  * @throws TypeError if the machine or an option is invalid.
  * @throws ListenError if the port cannot be opened.
@@ -31,14 +30,16 @@ const ROOM_WAIT_MS = 60_000;
  * await using replica = await startMachine(bank, { sid: 1, dataDir: 'data/1', peers });
  * const balance = await replica.submit('deposit', { to: 'ann', amount: 5 });
  */
-export async function startMachine<State, C>(machine: Machine<State, C>, options: StartMachineOptions): Promise<MachineMember<State, C>> {
-  const addresses = checkedPeers(options);
-  refuseUnknown('startMachine', { tls: options.tls }, { tls: TLS_NAMES });
+export async function startMachine<State, C>(
+  machine: Machine<State, C>,
+  options: StartMachineOptions | MediumMachineOptions,
+): Promise<MachineMember<State, C>> {
+  checkMachineOptions(options);
   const { sid } = options;
   const log = loggerOf(options);
   const name = String(Object(machine).name).slice(0, 64);
   const limited = withoutRepeats(log);
-  const peers = new MachinePeers(options, addresses, limited);
+  const network = hasMedium(options) ? mediumNetwork(options, name, log) : portNetwork(options, log);
   const damageLog = new DamageLog(options, log);
   const machineLog = new MachineLog(name, log, damageLog);
   const { storage, lastCopy, commitNote, released } = openDirectoryStore(options, log, {
@@ -47,27 +48,23 @@ export async function startMachine<State, C>(machine: Machine<State, C>, options
     roomWaitMs: ROOM_WAIT_MS,
   });
   const host: MemberHost = {
-    addressOf(voter) {
-      const endpoint = parseEndpoint(peers.addresses.addressOf(voter) ?? '');
-      return endpoint && { host: endpoint.host, quorumPort: endpoint.port, electionPort: endpoint.port };
-    },
+    ...network.host,
     damageLog,
     commitNote,
     saveLostTxns: lastCopy.saveLostTxns,
-    whyUnreached: (voter) => peers.whyUnreached(voter),
     onStatus: () => machineLog.onStatus(),
     onRejection: (rejection) => limited.warn({ sid, ...rejection }, "a peer's message was rejected"),
-    release: async () => void (await Promise.all([peers.close(), awaitRelease(released, { dataDir: options.dataDir, log })])),
+    release: () => Promise.all([network.close(), awaitRelease(released, { dataDir: options.dataDir, log })]),
   };
   let member: MachineMember<State, C> | undefined;
   try {
     const onViolation = (violation: object): void => limited.warn({ sid, violation }, 'a peer was cut off');
-    const wire = framed(peers, { sid, ensembleId: name, clock: realClock, random: realRandom, onViolation });
-    await peers.listen();
+    const wire = framed(network.channels, { sid, ensembleId: name, clock: realClock, random: realRandom, onViolation });
+    await network.open?.();
     member = new MachineMember(machine, {
       ...knownOf(options, MEMBER_OPTION_NAMES),
       logger: log === silent ? undefined : log,
-      voters: [...addresses.keys()],
+      voters: network.voters,
       transport: paced(wire, realClock),
       storage,
       host,
@@ -80,4 +77,8 @@ export async function startMachine<State, C>(machine: Machine<State, C>, options
     await (member?.close() ?? host.release?.());
     throw error;
   }
+}
+
+function hasMedium(options: StartMachineOptions | MediumMachineOptions): options is MediumMachineOptions {
+  return 'medium' in options && options.medium !== undefined;
 }

@@ -1,17 +1,9 @@
 /** The option `medium` of `startServer`: a transport to the peers, and a listener for clients. */
 import { endsWithin } from '@quorate/client/internal';
 import { realClock as clock, realRandom as random } from '@quorate/ports';
-import {
-  channelsOn,
-  checkEnsembleMedium,
-  type EnsembleMedium,
-  type Multiplexer,
-  onceAMinute,
-  peersOver,
-  type Sid,
-  warnOfMediumError,
-} from '@quorate/zab/internal';
-import { loggerOf, silent } from '../logging/logger.js';
+import { channelsOn, checkEnsembleMedium, type EnsembleMedium, type Multiplexer, peersOver, type Sid } from '@quorate/zab/internal';
+import { loggerOf } from '../logging/logger.js';
+import { mediumErrorLog } from '../logging/medium-errors.js';
 import { GOODBYE_MS } from './clients/limits.js';
 import { listenFramed } from './clients/listen-framed.js';
 import type { OwnTransportConfig, ServerAddress, ServerConfig } from './config/server-config.js';
@@ -47,12 +39,7 @@ export class ServerMedium {
     if (excluded !== undefined)
       throw new TypeError(`medium and ${excluded} exclude each other: the medium alone reaches the peers, and must protect their traffic`);
     const { sid = 1, client = false } = rest;
-    const onError = onceAMinute(clock, (error) => {
-      const log = loggerOf(rest);
-      if (log === silent) warnOfMediumError(error);
-      else log.warn({ sid, ...(error.cause !== undefined && { err: error.cause }) }, error.message);
-    });
-    const end = { sid, clock, random, onError };
+    const end = { sid, clock, random, onError: mediumErrorLog(sid, () => loggerOf(rest)) };
     this.#peers = channelsOn(medium, 'peers', end);
     this.#clients = channelsOn(medium, 'clients', end);
     const members = Array.isArray(servers) ? servers.map((each) => (typeof each === 'object' ? each : { sid: each })) : servers;

@@ -35,7 +35,7 @@ interface TrackedHolding {
 export interface KeepOptions {
   readonly kind?: string;
   readonly forMs: number;
-  readonly release?: () => Promise<void>;
+  readonly release?: () => Promise<unknown>;
 }
 
 export class Holders {

@@ -61,8 +61,8 @@ export async function runLive(scenario: Scenario, options: LiveRunOptions): Prom
     faults.end();
     run.finish();
   });
-  const ended = new Promise<void>((resolve) => {
-    run.onFailure = resolve;
+  const ended = new Promise<unknown>((resolve) => {
+    run.onFailure = () => resolve(undefined);
     scenario.play(run).then(resolve, (error) => run.failWith(error));
   });
   if (!(await endsWithin(clock, runMs + ENDING_MS, ended)))

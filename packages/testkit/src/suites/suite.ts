@@ -25,7 +25,7 @@ export interface SuiteOptions<World> extends TrialOptions {
    */
   readonly runs?: number;
   /** Receives the error before a test fails with it, for example to save its `picture`. */
-  readonly onFailure?: (error: ContractError) => void | Promise<void>;
+  readonly onFailure?: (error: ContractError) => unknown;
 }
 
 export const SUITE_OPTION_NAMES: OptionNames<SuiteOptions<SuiteWorld>> = {
@@ -129,7 +129,7 @@ export async function runOnce<World extends SuiteWorld>(
   await nextTurn();
   const world = await options.world();
   let closing: Promise<void> | undefined;
-  const closeWorld = (): Promise<void> => (closing ??= Promise.resolve(world.close?.()));
+  const closeWorld = (): Promise<void> => (closing ??= Promise.resolve(world.close?.()).then(() => {}));
   const run: RunOptions = { ...options, closeWorld };
   try {
     const lack = clause.lacks?.(world);

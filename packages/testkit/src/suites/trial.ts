@@ -10,11 +10,11 @@ import { runMicrotasks } from './waiting.js';
 /** A world that does its own waiting and cleaning up. */
 export interface ContractWorld {
   /** Lets time pass until `holds` returns true. Throws if it never does. */
-  until(holds: () => boolean): Promise<void>;
+  until(holds: () => boolean): Promise<unknown>;
   /** Waits until everything in flight has arrived. */
-  settle(): Promise<void>;
-  /** Releases the world's resources at the end of a run. */
-  close(): void | Promise<void>;
+  settle(): Promise<unknown>;
+  /** Releases the world's resources at the end of a run. A promise is awaited. */
+  close(): unknown;
 }
 
 /** The optional members of any world. Without them, the suite waits in real time. */
@@ -203,7 +203,7 @@ export class Trial {
   }
 
   /** Waits for a promise of the world, which may need virtual time to pass. */
-  async untilSettled(work: void | Promise<void>, awaited: string): Promise<void> {
+  async untilSettled(work: unknown, awaited: string): Promise<void> {
     let isSettled = false;
     const settled = Promise.allSettled([work]).then(() => (isSettled = true));
     await this.drive(
@@ -211,7 +211,7 @@ export class Trial {
       () => ({ detail: `timed out waiting for ${awaited}` }),
     );
     await settled;
-    return work;
+    await work;
   }
 
   /** Calls a method that takes a callback, and returns what the callback is given. */
@@ -227,7 +227,7 @@ export class Trial {
 
   /** Gives events that must not happen the time to happen. */
   async settle(): Promise<void> {
-    if (this.#world.settle !== undefined) return this.#world.settle();
+    if (this.#world.settle !== undefined) return void (await this.#world.settle());
     for (let i = 0; i < SETTLE_POLLS; i++) await this.wait(this.isVirtual ? VIRTUAL_SETTLE_STEP_MS : 1);
   }
 

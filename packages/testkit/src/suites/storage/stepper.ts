@@ -44,7 +44,7 @@ export class Stepper {
     return shuffled(random, moments);
   }
 
-  #step(index: number): Promise<void> {
+  #step(index: number): Promise<unknown> {
     if (index < PROMISE_STEPS) return Promise.resolve();
     if (this.#trial.isVirtual) return this.#runVirtualTask(this.#world.clock as Partial<VirtualClock>);
     let polls = 0;

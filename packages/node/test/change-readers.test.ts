@@ -107,7 +107,9 @@ test.each(Object.entries(PLACES))('%s refuses by default, and serves changes acr
 test('memory takes the grant, and a place with servers of its own refuses it', async () => {
   await using place = await openEnsemble('memory', { ...OPEN, ensemble: { tickTimeMs: 100 } });
   expect(await outcome(await place.connect())).toBe('granted');
-  for (const where of ['127.0.0.1:1', place]) await expect(openEnsemble(where, OPEN)).rejects.toThrow('give them to each server instead');
+  await using server = await startServer({ memory: true, client: { port: 0 } });
+  for (const where of [server.clientAddress as string, place])
+    await expect(openEnsemble(where, OPEN)).rejects.toThrow('give them to each server instead');
 });
 
 test('{ join } takes the grant in its server too, but not in both places', async () => {

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { READ_ACL_UNSAFE } from 'quorate';
+import { Ensemble, READ_ACL_UNSAFE } from 'quorate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type Coordinator, openCoordinator, sharedCoordinator } from '../../src/index.js';
 
@@ -31,8 +31,9 @@ test("a coordinator's clients read changes once it has given the grant", async (
   expect(await listed(granting)).toBe('/quorate');
 });
 
-test('separate servers refuse the options, and a shared coordinator says that it keeps its first ones', async () => {
-  await expect(openCoordinator('127.0.0.1:1', { historyBytesMin: 1 })).rejects.toThrow('give them to each server instead');
+test('servers that run already refuse the options, and a shared coordinator says that it keeps its first ones', async () => {
+  await using ensemble = await Ensemble.start({ servers: 1 });
+  await expect(openCoordinator(ensemble, { historyBytesMin: 1 })).rejects.toThrow('give them to each server instead');
   const logger = { info() {}, warn: vi.fn(), error() {} };
   await using _first = await sharedCoordinator('memory', { logger });
   await sharedCoordinator('memory', { changeReaders, historyBytesMin: 1 });

@@ -179,13 +179,14 @@ describe('the directory of file:', () => {
     expect(await outcome(client)).toBe('NO_AUTH');
   });
 
-  test('keeps the option that a process leaves out, in a private file', async () => {
+  test('keeps the option that a process leaves out, in a private file that Git ignores', async () => {
     const directory = folder();
     const file = join(directory, 'history.options');
     await (await openEnsemble(`file:${directory}`)).close();
     expect(readdirSync(directory)).not.toContain('history.options');
     for (const options of [{ historyBytesMin: 7 }, OPEN]) await (await openEnsemble(`file:${directory}`, options)).close();
     expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual({ ...OPEN, historyBytesMin: 7 });
+    expect(readdirSync(directory)).toContain('.gitignore');
     if (IS_POSIX) expect(statSync(file).mode & 0o777).toBe(0o600);
   });
 

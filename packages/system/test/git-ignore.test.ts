@@ -26,6 +26,7 @@ const STORE = 'store/manifest-a';
 test.each([
   [[STORE, 'instance.json', 'damaged-store-1/manifest-b', 'local/silent.json'], ['.']],
   [[STORE, '.gitignore'], ['.']],
+  [[STORE, 'history.options', 'history.options.0f8fad5b-d9cb-469f-a165-70867728950e'], ['.']],
   [[STORE, 'package.json'], ['store']],
   [[STORE, 'backup/mine.sql'], ['store']],
   [[STORE, 'store/reducers.js'], []],

@@ -24,7 +24,7 @@ const PARTS = /^(?:local|store|(?:restoring|recovering)-store|(?:damaged-store|o
 
 /** The files that are neither sockets nor those of a store, and those that a system adds. */
 const FILES =
-  /^(?:instance\.(?:json|terms)|backup|former-voters|abandon-voters-spent|founded-by-order|split-found|imported-from-apache|(?:silent|s[0-9a-z]{11})\.json|\.gitignore|\.DS_Store|desktop\.ini|lost\+found)(?:\.new)?$/;
+  /^(?:instance\.(?:json|terms)|history\.options(?:\.[0-9a-f-]{36})?|backup|former-voters|abandon-voters-spent|founded-by-order|split-found|imported-from-apache|(?:silent|s[0-9a-z]{11})\.json|\.gitignore|\.DS_Store|desktop\.ini|lost\+found)(?:\.new)?$/;
 
 /** The names of the sockets besides the locks. On Windows they are plain files. */
 const SOCKETS = /^(?:clients|reports|guest|s[0-9a-z]{11})$/;

@@ -2,14 +2,16 @@
 import { VirtualClock } from '@quorate/ports';
 import { decodePage, ErrorCode, makeZxid, pagePath, READ_ACL_UNSAFE } from '@quorate/protocol/internal';
 import { expect, test, vi } from 'vitest';
+import type { ChangeReaders } from '../src/access/change-readers.js';
 import type { PendingRequest } from '../src/messages/pending-request.ts';
-import { ChangeReads, type ChangeReadsOptions } from '../src/requests/change-reads.ts';
+import { ChangeReads } from '../src/requests/change-reads.ts';
 import { Database } from '../src/state/database.ts';
 
 const CURSOR = { before: makeZxid(1, 1), zxid: makeZxid(1, 2), time: 7 };
 
 /** Returns the answer of a server that has lost its leader since it took the request. */
-function answerOf(path: string, changeReaders: ChangeReadsOptions['changeReaders']) {
+function answerOf(path: string, readers: ChangeReaders) {
+  const changeReaders = () => readers;
   const clock = new VirtualClock();
   const deliveredLog = vi.fn();
   const status = { state: 'LOOKING', leader: undefined, epoch: 1, serving: false, votes: true } as const;

@@ -445,6 +445,7 @@ describe('the grant', () => {
     [{ '/a': ['world:anyone:r'] }, 'entries of the form'],
     [{ '/a': aclOf('ann:1', Permission.WRITE) }, 'the permission READ'],
     [{ '/a': [{ perms: 1, id: { scheme: 'digest', id: 'ann:hunter' } }] }, 'not the password'],
+    [{ '/a': [{ perms: 1, id: { scheme: 'digest', id: `ann:${'A'.repeat(43)}=` } }] }, 'a SHA-1 hash'],
     [{ '/a': [{ perms: 1, id: { scheme: 'auth', id: '' } }] }, 'valid ids'],
     [{ '/a/': READ_ACL_UNSAFE }, 'must not end with /'],
     [{ '/zookeeper': READ_ACL_UNSAFE }, 'no history'],

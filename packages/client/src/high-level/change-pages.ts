@@ -175,7 +175,7 @@ export class ChangePages {
       // During an upgrade, a server may lack the grant or the feature.
       const page = await this.#ask(place).catch((error) => (isRefusal(error) ? undefined : Promise.reject(error)));
       if (page !== undefined && page.refusal === undefined) return page;
-      if (!hasOpened || machine.servers[0] === server) break;
+      if (!hasOpened || machine.servers.at(-1) === server) break;
     }
     return undefined;
   }

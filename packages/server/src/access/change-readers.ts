@@ -2,7 +2,7 @@
  * Decides who may read the history of a subtree. A txn that changes or deletes a znode has no ACL,
  * so the log cannot tell who might read that znode then. So the operator grants history by subtree.
  */
-import { type Acl, checkOption, hasDigestHash, hasHistory, isWithin, Permission, pathFault } from '@quorate/protocol/internal';
+import { type Acl, checkOption, hasHistory, hasSha1Hash, isWithin, Permission, pathFault } from '@quorate/protocol/internal';
 import type { AuthIds } from '../messages/auth-ids.js';
 import { permits, resolveAcl } from './acl.js';
 
@@ -31,8 +31,8 @@ function aclFault(value: unknown): string | undefined {
   if (!Array.isArray(value) || value.length === 0) return 'be a list with at least one entry. To grant nothing, leave out the path';
   if (!value.every(isEntry)) return 'have entries of the form { perms, id: { scheme, id } }';
   if (!value.some(({ perms }) => (perms & Permission.READ) !== 0)) return 'have an entry with the permission READ';
-  if (value.some(({ id }) => id.scheme === 'digest' && !hasDigestHash(id.id)))
-    return "have a hash in each digest id, and not the password: make it with digestId('user:password')";
+  if (value.some(({ id }) => id.scheme === 'digest' && !hasSha1Hash(id.id)))
+    return "have a SHA-1 hash in each digest id, and not the password: make it with digestId('user:password')";
   return typeof resolveAcl(value, [], true) === 'number' ? 'have valid ids of the schemes world, digest, ip, x509 or sasl' : undefined;
 }
 

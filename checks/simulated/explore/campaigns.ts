@@ -13,6 +13,7 @@ import { startVirtual } from '../../peers/differential/ours.ts';
 import { faultOfMutations } from '../../real/fuzz/try-readers.ts';
 import { Run as SizesRun } from '../../real/sizes/run.ts';
 import { callersScenario } from '../caller-faults/scenario.ts';
+import { playChanges } from '../change-faults/trial.ts';
 import { serviceScenario } from '../coordinator-faults/service-scenario.ts';
 import { violationOfTasks } from '../coordinator-faults/tasks-scenario.ts';
 import { goneBackScenarios, goneBackSchedules, RUN_MS } from '../gone-back/scenarios.ts';
@@ -78,6 +79,12 @@ export const CAMPAIGNS: readonly Campaign[] = [
     check: 'caller-faults --goes-back',
     play: (seed) => playSchedule(goneBackSchedules(1), seed, { play: callersScenario.play, servers: 1, runMs: RUN_MS }),
     details: (seed) => `--first ${seed} --runs 1`,
+  },
+  {
+    name: 'change-faults',
+    check: 'change-faults',
+    play: async (seed) => (await playChanges(seed)).violation,
+    details: (seed) => `--seed ${seed}`,
   },
   {
     name: 'coordinator-faults/service',

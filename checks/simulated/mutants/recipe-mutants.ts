@@ -15,7 +15,8 @@ const LOCK_ENTRIES = 'packages/recipes/src/formats/lock-entries.ts';
 const MEMBERSHIP = 'packages/recipes/src/groups/membership.ts';
 const MESSAGE_PRODUCER = 'examples/src/messaging/producer.ts';
 const MULTI_LOCK = 'packages/recipes/src/locks/multi-lock.ts';
-const PARTITIONER = 'packages/recipes/src/groups/partitioner.ts';
+const PARTICIPATION = 'packages/recipes/src/groups/participation.ts';
+const PARTITION_CLAIM = 'packages/recipes/src/groups/partition-claim.ts';
 const PERSISTENT_NODE = 'packages/recipes/src/groups/persistent-node.ts';
 const RECEIPT = 'packages/recipes/src/parts/receipt.ts';
 const SEMAPHORE = 'packages/recipes/src/locks/semaphore.ts';
@@ -410,9 +411,9 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     level: 'recipe partitioner',
     edits: [
       {
-        file: PARTITIONER,
-        find: '() => lock.acquire({ signal })',
-        replace: '() => this.#membership.join(`${this.#options.id} ${partition}${lock.path.slice(0, 0)}`)',
+        file: PARTITION_CLAIM,
+        find: 'new Lock(client, list.pathOf(this.partition),',
+        replace: 'new Lock(client, `${list.pathOf(this.partition)} ${client.sessionId}`,',
       },
     ],
   },
@@ -423,9 +424,9 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     level: 'recipe partitioner',
     edits: [
       {
-        file: PARTITIONER,
-        find: 'if (!mine.has(partition) && !claim.signal.aborted) claim.abort(',
-        replace: 'if (!mine.has(partition) && stop.signal.aborted) claim.abort(',
+        file: PARTICIPATION,
+        find: 'if (!share.has(claim.partition)) yield',
+        replace: 'if (this.#stop.signal.aborted) yield',
       },
     ],
   },
@@ -436,9 +437,22 @@ export const RECIPE_MUTANTS: readonly Mutant[] = [
     level: 'recipe partitioner',
     edits: [
       {
-        file: PARTITIONER,
-        find: '      await this.#options.work(owned);\n',
-        replace: '      void Promise.resolve(this.#options.work(owned)).catch(() => {});\n',
+        file: PARTITION_CLAIM,
+        find: '      await work(owned);\n',
+        replace: '      void Promise.resolve(work(owned)).catch(() => {});\n',
+      },
+    ],
+  },
+  {
+    id: 'lists-ignored',
+    title: 'a partition is given to a member that does not know it',
+    origin: 'a deployment that adds partitions',
+    level: 'recipe partitioner-lists',
+    edits: [
+      {
+        file: 'packages/recipes/src/groups/partition-shares.ts',
+        find: 'list === undefined ? known : new Set(list)',
+        replace: 'known',
       },
     ],
   },

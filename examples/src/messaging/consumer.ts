@@ -65,6 +65,7 @@ export class Consumer implements AsyncDisposable {
     this.#partitioner = new Partitioner(client, joinPath(path, 'division'), {
       id: name,
       partitions: Array.from({ length: topic.settings.partitions }, (_, index) => String(index)),
+      stopOnError: true,
       work: (owned) => this.#work(owned),
     });
     this.ended = this.#run();

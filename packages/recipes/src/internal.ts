@@ -32,6 +32,7 @@ export {
   parseEntry,
   SEQUENCE_MAX,
 } from './formats/lock-entries.js';
+export { decodeMemberRecord, decodeOwnerRecord, MEMBERS, PARTITIONS } from './formats/partition-records.js';
 export {
   KEY_LENGTH_MAX,
   ORDER_STAGES,
@@ -41,9 +42,14 @@ export {
   type TaskCounts,
   type TaskState,
 } from './formats/queue-summary.js';
+export { Participation } from './groups/participation.js';
+export { PartitionList } from './groups/partition-list.js';
+export { PartitionOwners } from './groups/partition-owners.js';
+export { publishedData, REBALANCE_DELAY_MS } from './groups/partitioner.js';
 export * from './index.js';
 export { untilLeaseIsGood } from './locks/hold.js';
 export { admitted, checkBacklog, fullError } from './parts/admission.js';
+export { deriveSignal } from './parts/derived-signal.js';
 export { onOneConnection } from './parts/one-connection.js';
 export { type Inquiry, withInquiry } from './parts/timeout-inquiry.js';
 export { warnOfUnreadResponse } from './parts/unread-response.js';

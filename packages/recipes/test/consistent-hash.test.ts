@@ -1,4 +1,5 @@
 /** The assignment of keys to members is even, the same for everybody, and steady. */
+import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { divide, hashText, memberFor } from '../src/index.js';
@@ -104,4 +105,11 @@ describe('divide', () => {
       expect(moved / 10 / (256 / (size + 1))).toBeLessThan(most);
     }
   });
+});
+
+test('the shares never change, because members of different releases must agree on them', () => {
+  const shares = [0, 1, 5, 64, 300].flatMap((keys) =>
+    [1, 2, 3, 7, 40].map((members) => [...divide(numbered('p', keys), numbered('m', members))]),
+  );
+  expect(createHash('sha1').update(JSON.stringify(shares)).digest('hex')).toBe('2a6398599254fdf4542bd552a92e37d8ed22dd93');
 });

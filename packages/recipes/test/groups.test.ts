@@ -87,12 +87,13 @@ describe('a service', () => {
 });
 
 describe('a partitioner', () => {
-  it('ends with the error of its work, after all work has ended', async () => {
+  it('ends with the error of its work if asked to, after all work has ended', async () => {
     const mine = new Error('mine');
     const ended: string[] = [];
     const partitioner = new Partitioner(place.client, '/p', {
       id: 'a',
       partitions: ['p0', 'p1'],
+      stopOnError: true,
       async work({ partition, signal }) {
         if (partition === 'p1') {
           while (partitioner.owned.length < 2) await place.client.sync();

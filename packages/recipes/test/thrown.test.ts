@@ -15,7 +15,7 @@ const REASONS = [undefined, null, 0, 'text', new Error('mine'), new DOMException
 describe('a task that fails by itself', () => {
   it.each(REASONS)('ends a partitioner with what it has thrown: %s', async (reason) => {
     const work = vi.fn(() => Promise.reject(reason));
-    const run = new Partitioner(place.client, '/p', { id: 'a', partitions: ['1'], work }).run();
+    const run = new Partitioner(place.client, '/p', { id: 'a', partitions: ['1'], stopOnError: true, work }).run();
     expect(await place.settled(run.then(() => 'resolved', thrown))).toEqual({ thrown: reason });
     expect(work).toHaveBeenCalledTimes(1);
   });

@@ -7,6 +7,10 @@
  * goes, only its own keys move. When a member comes, only the keys that it gets move.
  * All arithmetic is on 32-bit whole numbers, so every engine gets the same result.
  */
+import { atOnce, type Steps } from '../parts/steps.js';
+
+/** The number of keys that one step of a division looks at. */
+const KEYS_PER_STEP = 256;
 
 /**
  * Returns a 32-bit hash of a text by its UTF-16 code units: FNV-1a, and then the finalizer of
@@ -30,16 +34,13 @@ export function hashText(text: string, seed = 0): number {
  * memberFor('user-17', ['a', 'b', 'c']);
  */
 export function memberFor(key: string, members: Iterable<string>): string | undefined {
-  const keyHash = hashText(key);
-  let best: string | undefined;
-  let bestWeight = -1;
-  for (const member of members) {
-    const weight = weightOf(keyHash, hashText(member));
-    if (weight < bestWeight || (weight === bestWeight && best !== undefined && member > best)) continue;
-    best = member;
-    bestWeight = weight;
-  }
-  return best;
+  return memberChooser(members)(key);
+}
+
+/** Returns `memberFor` for fixed members, whose names it hashes only once. */
+export function memberChooser(members: Iterable<string>): (key: string) => string | undefined {
+  const hashed = Array.from(members, withHash);
+  return (key) => (hashed.length === 0 ? undefined : heaviestPair(withHash(key), hashed).member);
 }
 
 /**
@@ -52,46 +53,85 @@ export function memberFor(key: string, members: Iterable<string>): string | unde
  * @returns the partitions of each member, in the order of the list.
  */
 export function divide(partitions: Iterable<string>, members: Iterable<string>): Map<string, string[]> {
+  return atOnce(division(partitions, members));
+}
+
+/** Does what `divide` does, in steps. */
+export function* division(partitions: Iterable<string>, members: Iterable<string>): Steps<Map<string, string[]>> {
   const keys = [...new Set(partitions)];
   const names = [...new Set(members)].sort();
   const shares = new Map(names.map((name): [string, string[]] => [name, []]));
   if (names.length === 0) return shares;
-  const owners = ownersOf(keys, names);
+  const owners = yield* ownersOf(keys, names);
   for (const key of keys) shares.get(owners.get(key) as string)?.push(key);
   return shares;
 }
 
+interface Hashed {
+  readonly name: string;
+  readonly hash: number;
+}
+
 interface Pair {
-  readonly key: string;
+  readonly key: Hashed;
   readonly member: string;
   readonly weight: number;
 }
 
-function ownersOf(keys: readonly string[], members: readonly string[]): Map<string, string> {
+/**
+ * Keeps for each key only its heaviest pair with a member that has room. A full member stays full,
+ * so that gives the same result as going through all pairs. Each round fills a member.
+ */
+function* ownersOf(keys: readonly string[], members: readonly string[]): Steps<Map<string, string>> {
   const share = Math.floor(keys.length / members.length);
   /** The number of members that still get one partition more than the share. */
   let extra = keys.length % members.length;
   const counts = new Map<string, number>();
+  const hasRoom = (member: string): boolean => (counts.get(member) ?? 0) < share + Math.min(extra, 1);
   const owners = new Map<string, string>();
-  for (const { key, member } of pairs(keys, members)) {
-    if (owners.has(key)) continue;
-    const count = counts.get(member) ?? 0;
-    if (count > share || (count === share && extra === 0)) continue;
-    if (count === share) extra--;
-    counts.set(member, count + 1);
-    owners.set(key, member);
+  let open = members.map(withHash);
+  let waiting = yield* mapInSteps(keys, (key) => heaviestPair(withHash(key), open));
+  while (waiting.length > 0) {
+    let taken = 0;
+    for (const { key, member } of waiting.sort(heaviestFirst)) {
+      if (!hasRoom(member)) break;
+      const count = counts.get(member) ?? 0;
+      if (count === share) extra--;
+      counts.set(member, count + 1);
+      owners.set(key.name, member);
+      taken++;
+    }
+    open = open.filter(({ name }) => hasRoom(name));
+    waiting = yield* mapInSteps(waiting.slice(taken), (pair) => (hasRoom(pair.member) ? pair : heaviestPair(pair.key, open)));
   }
   return owners;
 }
 
-/** Returns all pairs, the heaviest first. */
-function pairs(keys: readonly string[], members: readonly string[]): Pair[] {
-  const hashes = members.map((member) => hashText(member));
-  const all = keys.flatMap((key) => {
-    const keyHash = hashText(key);
-    return members.map((member, at) => ({ key, member, weight: weightOf(keyHash, hashes[at] as number) }));
-  });
-  return all.sort((a, b) => b.weight - a.weight || (a.key < b.key ? -1 : a.key > b.key ? 1 : a.member < b.member ? -1 : 1));
+function* mapInSteps<T>(items: readonly T[], pairOf: (item: T) => Pair): Steps<Pair[]> {
+  const pairs: Pair[] = [];
+  for (const item of items) if (pairs.push(pairOf(item)) % KEYS_PER_STEP === 1) yield;
+  return pairs;
+}
+
+function heaviestFirst(a: Pair, b: Pair): number {
+  return b.weight - a.weight || (a.key.name < b.key.name ? -1 : 1);
+}
+
+/** Of members with equal weights, the one with the least name wins. */
+function heaviestPair(key: Hashed, members: readonly Hashed[]): Pair {
+  let member = '';
+  let weight = -1;
+  for (const { name, hash } of members) {
+    const own = weightOf(key.hash, hash);
+    if (own < weight || (own === weight && name > member)) continue;
+    member = name;
+    weight = own;
+  }
+  return { key, member, weight };
+}
+
+function withHash(name: string): Hashed {
+  return { name, hash: hashText(name) };
 }
 
 function weightOf(keyHash: number, memberHash: number): number {

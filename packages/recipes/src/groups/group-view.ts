@@ -262,7 +262,8 @@ export class GroupView implements AsyncDisposable {
   }
 }
 
-function idOf(name: string): string {
+/** Returns the id of the member that has a znode of this name. */
+export function idOf(name: string): string {
   return name.replace(PREFIX, '');
 }
 

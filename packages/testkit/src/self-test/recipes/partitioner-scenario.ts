@@ -1,22 +1,26 @@
 import { isFinal } from '@quorate/client/internal';
 import { isRecipeError, type OwnedPartition, Partitioner } from '@quorate/recipes';
 import { Holders } from '../../scenario/holders.js';
-import type { Actor, Scenario, Stage } from '../../scenario/scenario.js';
+import type { Actor, Scenario, SpawnOptions, Stage } from '../../scenario/scenario.js';
 import { between, chance, millis } from '../../world/random-streams.js';
 
 const PATH = '/orders';
 const PARTITIONS = ['p0', 'p1', 'p2', 'p3', 'p4', 'p5', 'p6'];
 
+/** The options of a process that keeps its warnings of different lists to itself. */
+export const QUIET: SpawnOptions = { client: { logger: { info() {}, warn() {}, error() {} } } };
+
 /**
  * Members divide partitions among themselves while they come, go and die. A partition has one owner
- * at a time. In the end each partition has an owner, and each member its share.
+ * at a time, whatever they list. In the end all have the same list. Each partition then has an
+ * owner, and each member its share.
  */
 export const partitionerScenario: Scenario = {
   name: 'partitioner',
   async play(stage) {
     const ownership = new Ownership(stage);
     const names = ['a', 'b', 'c'].slice(0, between(stage.random, 2, 3));
-    await Promise.all(names.map((name) => stage.spawn(name, (actor) => participate(stage, actor, ownership))));
+    await Promise.all(names.map((name) => stage.spawn(name, (actor) => participate(stage, actor, ownership), QUIET)));
     ownership.judge();
   },
 };
@@ -24,7 +28,8 @@ export const partitionerScenario: Scenario = {
 async function participate(stage: Stage, actor: Actor, ownership: Ownership): Promise<void> {
   const { name, random, finishSignal, pause } = actor;
   while (!finishSignal.aborted) {
-    await runUntil(ownership.partitioner(actor), pause(millis(random, 0, stage.sessionTimeoutMs * 2), finishSignal));
+    const partitions = PARTITIONS.filter(() => chance(random, 800));
+    await runUntil(ownership.partitioner(actor, partitions), pause(millis(random, 0, stage.sessionTimeoutMs * 2), finishSignal));
     if (chance(random, 300)) await pause(millis(random, 0, stage.sessionTimeoutMs), finishSignal);
   }
   // All members take part once more. That is long enough for the sessions of processes that have
@@ -35,10 +40,11 @@ async function participate(stage: Stage, actor: Actor, ownership: Ownership): Pr
     await pause(stage.sessionTimeoutMs);
     ownership.leave();
   };
-  await runUntil(ownership.partitioner(actor), ending());
+  await runUntil(ownership.partitioner(actor, PARTITIONS), ending());
 }
 
-async function runUntil(partitioner: Partitioner, end: Promise<void>): Promise<void> {
+/** Lets a member take part until a promise resolves. */
+export async function runUntil(partitioner: Partitioner, end: Promise<void>): Promise<void> {
   const stay = new AbortController();
   const running = partitioner.run({ signal: stay.signal });
   await Promise.race([running, end]);
@@ -61,9 +67,9 @@ class Ownership {
     for (const partition of PARTITIONS) this.#owners.set(partition, new Holders(stage));
   }
 
-  partitioner(actor: Actor): Partitioner {
+  partitioner(actor: Actor, partitions: readonly string[]): Partitioner {
     const work = (owned: OwnedPartition): Promise<void> => this.#work(actor, owned);
-    const partitioner = new Partitioner(actor.client, PATH, { id: actor.name, partitions: PARTITIONS, work });
+    const partitioner = new Partitioner(actor.client, PATH, { id: actor.name, partitions, work });
     this.#partitioners.set(actor.name, partitioner);
     return partitioner;
   }

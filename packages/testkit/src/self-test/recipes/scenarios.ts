@@ -9,6 +9,7 @@ import { doubleBarrierScenario } from './double-barrier-scenario.js';
 import { electionScenarios } from './election-scenarios.js';
 import { groupScenario } from './group-scenario.js';
 import { lockScenarios } from './lock-scenarios.js';
+import { partitionListsScenario } from './partition-lists-scenario.js';
 import { partitionerScenario } from './partitioner-scenario.js';
 import { persistentNodeScenario } from './persistent-node-scenario.js';
 import { queueScenario } from './queue-scenario.js';
@@ -22,6 +23,7 @@ export const recipeScenarios: readonly Scenario[] = [
   groupScenario,
   discoveryScenario,
   partitionerScenario,
+  partitionListsScenario,
   barrierScenario,
   doubleBarrierScenario,
   counterScenario,

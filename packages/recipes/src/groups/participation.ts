@@ -1,0 +1,166 @@
+/** One stay of a member in a group that divides partitions: it joins, and follows its share. */
+import { abortReason, type CallOptions, forwardAbort, throwIfAborted, waitFor } from '@quorate/client/internal';
+import { joinPath } from '@quorate/protocol';
+import { encodeOwnerRecord, JOINING, MEMBERS } from '../formats/partition-records.js';
+import { Lock } from '../locks/lock.js';
+import { catchUp, standAgain } from '../parts/persevere.js';
+import { RecipeError } from '../parts/recipe-error.js';
+import { type Steps, stepByStep } from '../parts/steps.js';
+import { untilGone } from '../parts/znode-waits.js';
+import type { GroupView } from './group-view.js';
+import { type Joined, Membership } from './membership.js';
+import { type ClaimOptions, PartitionClaim } from './partition-claim.js';
+import { type Share, shareOf } from './partition-shares.js';
+import { Roster } from './roster.js';
+import { vacantId } from './vacant-id.js';
+
+export interface ParticipationOptions extends ClaimOptions {
+  /** Undefined if the member chooses its id. */
+  readonly id: string | undefined;
+  /** The JSON that the member publishes; its id if undefined. */
+  readonly data: unknown;
+  readonly rebalanceDelayMs: number;
+}
+
+export class Participation {
+  readonly #options: ParticipationOptions;
+  readonly #stop = new AbortController();
+  /** The partitions that this member has or waits for, each with the end of its claim. */
+  readonly #claims = new Map<string, { readonly claim: PartitionClaim; readonly ended: Promise<void> }>();
+  #share: ReadonlySet<string> = new Set();
+  #failure: { readonly error: unknown } | undefined;
+  #hasWarned = { differing: false, unlisted: false };
+
+  constructor(options: ParticipationOptions) {
+    this.#options = options;
+  }
+
+  get claims(): PartitionClaim[] {
+    return Array.from(this.#claims.values(), ({ claim }) => claim);
+  }
+
+  /** Does what `Partitioner.run` does. */
+  async run(signal: AbortSignal | undefined): Promise<void> {
+    const { client, list, acl } = this.#options;
+    const membership = new Membership(client, joinPath(list.path, MEMBERS), { acl });
+    try {
+      await using view = await membership.view({ signal });
+      await using joined = await this.#join(membership, { signal });
+      await this.#takePart(view, joined, signal);
+    } catch (error) {
+      if (signal?.aborted !== true || error !== abortReason(signal)) throw error;
+    }
+  }
+
+  async #join(membership: Membership, options: CallOptions): Promise<Joined> {
+    const { client, list, acl, id, rebalanceDelayMs } = this.#options;
+    const joining = { data: list.record, ...options };
+    if (id !== undefined) return membership.join(id, joining);
+    const untilMs = client.clock.now() + rebalanceDelayMs;
+    const lock = new Lock(client, joinPath(list.path, JOINING), { acl });
+    await using _ = await standAgain(client, () => lock.acquire(options), options);
+    return await membership.join(await vacantId(client, list, untilMs, options), joining);
+  }
+
+  async #takePart(view: GroupView, joined: Joined, signal: AbortSignal | undefined): Promise<never> {
+    const { client, data = joined.id } = this.#options;
+    const stop = this.#stop;
+    const record = encodeOwnerRecord({ id: joined.id, data });
+    const unfollow = forwardAbort(stop, signal, view.ended);
+    // The view may never show this member if its znode goes at once.
+    untilGone(client, joined.path, { signal: stop.signal })
+      .then(() => catchUp(client, joined.path, { signal: stop.signal }))
+      .then(
+        () => stop.abort(lostError(joined)),
+        () => {},
+      );
+    await this.#followGroup(view, joined, record).catch((error) => stop.abort(error));
+    // While the work ends, the other members can already stand in line for the partitions.
+    joined.release().catch(() => {});
+    await stepByStep(client.clock, this.#moveTo(new Set(), record));
+    await Promise.all(Array.from(this.#claims.values(), ({ ended }) => ended));
+    unfollow();
+    throw this.#failure === undefined ? stop.signal.reason : this.#failure.error;
+  }
+
+  /** Works out the share after each change of the group, until that fails or is stopped. */
+  async #followGroup(view: GroupView, joined: Joined, record: string): Promise<never> {
+    const { client, list, rebalanceDelayMs } = this.#options;
+    const { clock } = client;
+    const { signal } = this.#stop;
+    const roster = new Roster(rebalanceDelayMs);
+    let isSeen = false;
+    let isStale = false;
+    let wake = (): void => {};
+    // The listener ends with the view.
+    view.onChange(() => {
+      isStale = true;
+      wake();
+    });
+    for (;;) {
+      throwIfAborted(signal);
+      isStale = false;
+      // The view may never show this member if another one has taken its id at once.
+      const shown = view.member(joined.id)?.joined ?? 0;
+      const isMember = shown === joined.fencingToken;
+      if (shown > joined.fencingToken || (isSeen && !isMember)) throw lostError(joined);
+      isSeen ||= isMember;
+      const { members, untilMs } = roster.update(view.members, clock.now());
+      if (isMember) {
+        const share = await stepByStep(clock, shareOf(joined.id, list.names, members));
+        this.#warnOfLists(share);
+        await stepByStep(clock, this.#moveTo(share.partitions, record));
+      }
+      if (isStale) continue;
+      await waitFor<void>(signal, (resolve) => {
+        wake = resolve;
+        const timer = untilMs < Infinity ? clock.setTimer(Math.max(0, untilMs - clock.now()), resolve) : undefined;
+        return () => timer?.cancel();
+      });
+    }
+  }
+
+  /** Gives up and claims partitions. Each is a step, because it runs the application's code. */
+  *#moveTo(share: ReadonlySet<string>, record: string): Steps<void> {
+    this.#share = share;
+    for (const { claim } of this.#claims.values()) if (!share.has(claim.partition)) yield claim.release();
+    for (const partition of share) if (!this.#claims.has(partition)) yield this.#claim(partition, record);
+  }
+
+  #claim(partition: string, record: string): void {
+    const stop = this.#stop;
+    if (stop.signal.aborted) return;
+    const claim = new PartitionClaim(partition, this.#options);
+    const ended = claim
+      .run(record)
+      .catch((error) => {
+        if (!stop.signal.aborted) this.#failure = { error };
+        stop.abort();
+      })
+      .then(() => {
+        this.#claims.delete(partition);
+        // The partition may have come back while its work ended.
+        if (this.#share.has(partition)) this.#claim(partition, record);
+      });
+    this.#claims.set(partition, { claim, ended });
+  }
+
+  /** Warns when the lists begin to differ, or to be unknown. */
+  #warnOfLists({ differing, unlisted }: Share): void {
+    const { list, log } = this.#options;
+    const { path } = list;
+    if (differing.length > 0 && !this.#hasWarned.differing) {
+      const fact = `the member ${differing[0]} of ${path} lists other partitions than this one, so partitionOf can differ between the two`;
+      log('warn', { path, members: differing }, `${fact}: give all members the same list`);
+    }
+    if (unlisted.length > 0 && !this.#hasWarned.unlisted) {
+      const fact = `the member ${unlisted[0]} of ${path} publishes no list of partitions, and if its list differs, some get no owner`;
+      log('warn', { path, members: unlisted }, `${fact}: run this release of Quorate in all members before you change the list`);
+    }
+    this.#hasWarned = { differing: differing.length > 0, unlisted: unlisted.length > 0 };
+  }
+}
+
+function lostError({ path, id }: Joined): RecipeError {
+  return new RecipeError('LOST', `${path} was removed, or another member has the id ${id}`);
+}

@@ -12,6 +12,7 @@ export type { Limit, LimiterOptions } from './coordinator/limits/limit.js';
 export type { Admission, Limiter, Permit, PermitOptions } from './coordinator/limits/limiter.js';
 export type { HeldLock, LockManager, LockRequestOptions, LockSnapshot } from './coordinator/locks/lock-manager.js';
 export type { LockInfo } from './coordinator/locks/query.js';
+export type { PartitionRun, Partitions, PartitionsOptions } from './coordinator/partition-member.js';
 export type { FailedTask } from './coordinator/queues/failure-notifier.js';
 export type { TaskInfo } from './coordinator/queues/listing.js';
 export type { AddOptions } from './coordinator/queues/producer.js';

@@ -118,6 +118,7 @@ test('every gauge is right after resetMetrics()', async () => {
   const { coordinator } = await world.join({ registry });
   const leadership = coordinator.lead('l', ({ signal }) => world.sleep(Infinity, signal));
   coordinator.job('j', '1 0 0 * * *', () => {});
+  coordinator.partitions('p', 1, () => {});
   void coordinator.locks.request('x', ({ signal }) => world.sleep(Infinity, signal)).catch(() => {});
   await world.settled(Promise.all([coordinator.queue('q', z.string()), coordinator.limiter('l', { atOnce: 1 }).run(() => {})]));
   await world.pass(2_000);

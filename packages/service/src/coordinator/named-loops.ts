@@ -1,4 +1,4 @@
-/** The candidates for leaderships, or the calls of `forEachSession`, that have not ended. */
+/** The calls of `lead`, of `partitions` or of `forEachSession` that have not ended. */
 export class NamedLoops<Loop extends { readonly ended: Promise<void> }> {
   readonly all = new Set<Loop>();
   /** The last loop of each name. One without a name has a key of its own. */

@@ -9,7 +9,7 @@ import { type Acl, joinPath, permissionLetters } from '@quorate/protocol/interna
 import { RecipeError } from '@quorate/recipes/internal';
 
 /** The folders whose children count. The folders do not, because an operator may have made them. */
-const FOLDERS = ['values', 'queues', 'limiters', 'jobs', 'machines', 'leaders', 'locks'];
+const FOLDERS = ['values', 'queues', 'limiters', 'jobs', 'machines', 'leaders', 'locks', 'partitions'];
 
 /** The number of ACLs that are read at a time. */
 const READS_MAX = 500;

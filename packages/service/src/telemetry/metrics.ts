@@ -9,6 +9,7 @@ import {
   type LimiterFigures,
   type MemoryFigures,
   type Metrics,
+  type PartitionFigures,
   type QueueFigures,
   type WaitOutcome,
 } from '../coordinator/context.js';
@@ -37,6 +38,12 @@ const QUEUE_GAUGES: readonly GaugeOf<QueueFigures>[] = [
 const LIMITER_GAUGES: readonly GaugeOf<LimiterFigures>[] = [
   ['waiting', 'Calls of this instance that wait for a permit', ({ waiting }) => waiting],
   ['running', 'Permits that this instance holds', ({ running }) => running],
+];
+
+const PARTITION_GAUGES: readonly GaugeOf<PartitionFigures>[] = [
+  ['assigned', 'Partitions that this instance owns or waits for', ({ assigned }) => assigned],
+  ['owned', 'Partitions that this instance owns', ({ owned }) => owned],
+  ['failing', 'Partitions whose task has thrown in this instance, and has not recovered', ({ failing }) => failing],
 ];
 
 const MEMORY_GAUGES: readonly GaugeOf<MemoryFigures>[] = [
@@ -75,6 +82,7 @@ export class PromMetrics implements Metrics {
   readonly #terms = new Map<string, number>();
   readonly #queues: Readers<QueueFigures> = new Map();
   readonly #limiters: Readers<LimiterFigures> = new Map();
+  readonly #partitions: Readers<PartitionFigures> = new Map();
   readonly #memories: Readers<MemoryFigures> = new Map();
   readonly #durations: Partial<Record<Activity, Histogram>> = {};
   readonly #skipped: Counter;
@@ -104,6 +112,7 @@ export class PromMetrics implements Metrics {
     this.#duration('task', 'quorate_queue_run_seconds', 'Duration of the runs of tasks in this instance');
     this.#failures = this.#counter('quorate_queue_failures_total', 'Runs of tasks that have not succeeded', ['name', 'kind']);
     this.#gauges('quorate_limiter', LIMITER_GAUGES, 'sum', this.#limiters);
+    this.#gauges('quorate_partitions', PARTITION_GAUGES, 'sum', this.#partitions);
     this.#gauges('quorate_memory_used', MEMORY_GAUGES, 'max', this.#memories);
     this.#permits = this.#histogram('quorate_limiter_wait_seconds', 'Time until a request for a permit was answered', ['name', 'outcome']);
   }
@@ -136,6 +145,10 @@ export class PromMetrics implements Metrics {
 
   limiterOpened(name: string, read: () => LimiterFigures): void {
     this.#limiters.set(name, read);
+  }
+
+  partitionsOpened(name: string, read: () => PartitionFigures): void {
+    this.#partitions.set(name, read);
   }
 
   memoryOpened(path: string, read: () => MemoryFigures | undefined): void {

@@ -1,9 +1,10 @@
 /** All scenarios: those of the recipes, and those of programs that are built on recipes. */
 import { type InterruptOptions, recipeScenarios, type Scenario } from '@quorate/testkit';
+import { partitionsScenario } from '../coordinator-faults/partitions-scenario.ts';
 import { serviceScenario } from '../coordinator-faults/service-scenario.ts';
 import { messagingScenario, smallMessagingScenario } from './messaging/messaging-scenario.ts';
 
-export const allScenarios: readonly Scenario[] = [...recipeScenarios, messagingScenario, serviceScenario];
+export const allScenarios: readonly Scenario[] = [...recipeScenarios, messagingScenario, serviceScenario, partitionsScenario];
 
 /**
  * Returns what to run for a scenario when its requests are interrupted. Messaging sends ten times

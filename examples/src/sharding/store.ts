@@ -1,0 +1,39 @@
+/** A database that keeps the greatest fencing token of each partition, and refuses lesser ones. */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
+
+export class Store implements AsyncDisposable {
+  readonly values = new Map<string, string>();
+  /** The keys of the writes that have come from a former owner. */
+  readonly refused: string[] = [];
+  /** The greatest token of each partition. */
+  readonly #tokens = new Map<string, number>();
+  readonly #server = createServer(async (request, response) => {
+    const value = await text(request).catch(() => undefined);
+    const [key, partition, token] = [request.url?.slice(1) ?? '', String(request.headers.partition), Number(request.headers.token)];
+    response.writeHead(value !== undefined && this.#write(key, value, partition, token) ? 204 : 409).end();
+  });
+
+  /** Returns the address. */
+  async listen(): Promise<string> {
+    await once(this.#server.listen(0, '127.0.0.1'), 'listening');
+    return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#server.closeAllConnections();
+    await this.#server[Symbol.asyncDispose]();
+  }
+
+  #write(key: string, value: string, partition: string, token: number): boolean {
+    if (token < (this.#tokens.get(partition) ?? 0)) {
+      this.refused.push(key);
+      return false;
+    }
+    this.#tokens.set(partition, token);
+    this.values.set(key, value);
+    return true;
+  }
+}

@@ -23,6 +23,7 @@ for (const number of [1, 2, 3]) await mails.add({ to: 'ann@example.com', subject
 for (const number of [1, 2]) await mails.add({ to: 'bob@example.com' }, { id: `welcome/${number}`, key: 'bob' });
 void coordinator.limiter('payments', { atOnce: 2, rate: { count: 20, perMs: 1_000 } }).run(never, { key: '<img src=x> tenant' });
 coordinator.lead('mailer', never);
+coordinator.partitions('orders', 6, () => {}, { data: name, rebalanceDelayMs: 0 });
 await (await coordinator.machine(stock)).submit('sell', undefined);
 void coordinator.locks.request('prices', { mode: 'shared' }, never);
 process.on('message', () => void coordinator.locks.request('invoices', never));

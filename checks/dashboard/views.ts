@@ -59,6 +59,8 @@ export async function checkViews(visit: Visit, { client, culprit }: Shop, shoot:
   await visit.view('Limiters');
   await visit.row('payments', '2 at once, 20 starts in 1 s', '<img src=x> tenant: 2 of 2 running', '1 waiting');
   await shoot('limiters');
+  await visit.view('Partitions');
+  await visit.row('orders', '6 partitions', /shop-\d.*shop-\d.*shop-\d/, 'none');
   await visit.view('Machines');
   await visit.row('stock', 'version 1', /up to date.*up to date.*up to date/);
   assert.equal(await page.getByRole('row').count(), 2, 'a queue or a limiter is not listed as a machine');

@@ -76,13 +76,14 @@ export interface Coordination {
   /** The queues of coordinators. */
   readonly taskQueues: readonly TaskQueue[];
   readonly limiters: readonly Limiter[];
+  readonly partitions: readonly PartitionGroup[];
   readonly machines: readonly Machine[];
   readonly sessions: readonly Session[];
   /** The reasons why the lists may lack something. */
   readonly gaps: readonly Gap[];
 }
 
-export type Topic = 'locks' | 'elections' | 'jobs' | 'values' | 'queues' | 'limiters' | 'machines' | 'sessions';
+export type Topic = 'locks' | 'elections' | 'jobs' | 'values' | 'queues' | 'limiters' | 'partitions' | 'machines' | 'sessions';
 
 export interface Gap {
   /** The list that it concerns; absent if it concerns all. `queues` stands for both kinds. */
@@ -109,6 +110,19 @@ export interface Contender {
   readonly instance: string;
   readonly isShared: boolean;
   readonly sinceAtMs: number;
+}
+
+/** The partitions that the instances of a service share under one name. */
+export interface PartitionGroup {
+  readonly name: string;
+  readonly path: string;
+  /** The number of partitions that any member lists, and of those whose owners were read. */
+  readonly count: number;
+  readonly readCount: number;
+  readonly hasEqualLists: boolean;
+  /** The owners. `instance` is what each has published. */
+  readonly owners: readonly (Participant & { readonly partitions: readonly string[] })[];
+  readonly unowned: readonly string[];
 }
 
 export interface Job {

@@ -1,5 +1,16 @@
 import { defineMachine, openMachine } from '@quorate/machine';
-import { AckQueue, type Client, CREATOR_ALL_ACL, CreateMode, formatSessionId, LeaderLatch, Lock, Queue, ReadWriteLock } from 'quorate';
+import {
+  AckQueue,
+  type Client,
+  CREATOR_ALL_ACL,
+  CreateMode,
+  formatSessionId,
+  LeaderLatch,
+  Lock,
+  Partitioner,
+  Queue,
+  ReadWriteLock,
+} from 'quorate';
 import { expect, test } from 'vitest';
 import { Inspector } from '../src/inspector.js';
 import { inVirtualTime } from './support/virtual.ts';
@@ -37,6 +48,32 @@ test('the recipes are found and shown in their own words', () =>
     const session = sessions.find(({ id }) => id === formatSessionId(other.sessionId));
     expect(session).toMatchObject({ ownedCount: 9, owns: expect.arrayContaining([expect.objectContaining({ role: 'leads /election' })]) });
     expect(gaps).toEqual([]);
+  }));
+
+test('a group of partitions shows its owners and what has none, and is not among the locks', () =>
+  inVirtualTime({ servers: 1 }, async ({ ensemble, client, inspector, pass }) => {
+    for (const folder of ['locks', 'leaders', 'jobs', 'values']) await client.ensurePath(`/quorate/${folder}`);
+    const work = ({ partition }: { partition: string }) => (partition === 'bad' ? Promise.reject(new Error('a bad record')) : undefined);
+    const join = async (group: string, partitions: string[], data: unknown): Promise<void> => {
+      const own = await ensemble.connect({ logger: { info() {}, warn() {}, error() {} } });
+      new Partitioner(own, `/quorate/partitions/${group}`, { partitions, data, work }).run().catch(() => {});
+    };
+    await join('orders', ['eu', 'bad'], 'http://a');
+    await join('orders', ['us'], { host: 'b', pid: 7 });
+    const many = Array.from({ length: 257 }, (_, index) => String(index));
+    await join('users', many, { port: 80 });
+    await pass(500);
+    const { partitions, locks, sessions } = await inspector.coordination();
+    const owners = [
+      { instance: 'http://a', partitions: ['eu'] },
+      { instance: 'b:7', partitions: ['us'] },
+    ];
+    expect(partitions).toMatchObject([
+      { name: 'orders', count: 3, readCount: 3, hasEqualLists: false, owners, unowned: ['bad'] },
+      { name: 'users', count: 257, readCount: 256, hasEqualLists: true, owners: [{ instance: '{"port":80}' }], unowned: [] },
+    ]);
+    expect(locks).toEqual([]);
+    expect(sessions.find(({ instance }) => instance === 'b:7')?.owns[0]?.role).toBe('owns partitions of orders');
   }));
 
 test('each replica of a machine reports its progress, and an idle one writes nothing', () =>

@@ -1,10 +1,11 @@
-/** The views of locks, elections, jobs, values, queues, limiters, machines and sessions. */
+/** The views of locks, elections, jobs, values, queues, limiters, partitions, machines and sessions. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useContext, useLayoutEffect, useState } from 'preact/hooks';
 import type { Contender, Coordination, Line, Machine, Queue, Replica, Session, TaskQueue, Topic, Value } from '../../src/answers.js';
 import { get, post, usePoll } from './api.js';
 import { Change, Dialog } from './dialogs.js';
 import { Jobs } from './job-views.js';
+import { PartitionGroups } from './partition-views.js';
 import { Badge, PathLink, SessionLink, Shared, Table, Trouble, When } from './parts.js';
 import { Limiters, Queues } from './queue-views.js';
 import { counted, duration, localTime, size } from './words.js';
@@ -21,6 +22,7 @@ const TOPICS: { readonly [T in Topic]: { readonly none: string; show(props: { re
   values: { none: 'No value is set.', show: Values },
   queues: { none: 'No queue was found.', show: Queues },
   limiters: { none: 'No limiter was used.', show: Limiters },
+  partitions: { none: 'No instance shares partitions.', show: PartitionGroups },
   machines: { none: 'No state machine was found.', show: Machines },
   sessions: { none: 'No session was found.', show: Sessions },
 };

@@ -11,7 +11,19 @@ import { QueueView } from './queue-views.js';
 import { TreeView } from './tree-view.js';
 import { localTime } from './words.js';
 
-const VIEWS = ['health', 'locks', 'elections', 'jobs', 'values', 'queues', 'limiters', 'machines', 'sessions', 'tree'] as const;
+const VIEWS = [
+  'health',
+  'locks',
+  'elections',
+  'jobs',
+  'values',
+  'queues',
+  'limiters',
+  'partitions',
+  'machines',
+  'sessions',
+  'tree',
+] as const;
 
 function Page(): JSX.Element {
   const [hash, setHash] = useState(location.hash);

@@ -1,4 +1,4 @@
-/** Reads the locks, elections, jobs, values, queues, limiters and machines that were found. */
+/** Reads the locks, elections, jobs, values, queues, limiters, partitions and machines. */
 import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, joinPath, parentOf } from '@quorate/protocol';
 import { isHash, PAUSED, speltName, storedName } from '@quorate/recipes/internal';
@@ -10,6 +10,7 @@ import { readJob, withRequests } from './jobs.js';
 import { readLine } from './lines.js';
 import { readMachine } from './machines.js';
 import { parseMember } from './names.js';
+import { readPartitions } from './partitions.js';
 import { sessionsOf } from './sessions.js';
 import { readLimiter, readTaskQueue } from './summaries.js';
 import { BRANCHES_MAX, coordinatorRoots, pathsOf, type Survey, VISITS_MAX } from './survey.js';
@@ -21,7 +22,7 @@ const READ_MAX = 200;
 const FETCHED_BYTES_MAX = 16_384;
 
 /** The folders of a coordinator. Each kind of thing is named after its folder. */
-const FOLDERS = ['locks', 'leaders', 'jobs', 'values', 'machines', 'queues', 'limiters'] as const;
+const FOLDERS = ['locks', 'leaders', 'jobs', 'values', 'machines', 'queues', 'limiters', 'partitions'] as const;
 type Folder = (typeof FOLDERS)[number] | 'recipeQueues';
 
 /** The names of the things by their paths. */
@@ -53,7 +54,8 @@ export async function readCoordination(reader: Reader, sources: Sources): Promis
   // The survey may have passed one of them before it had its summary.
   for (const { path } of [...taskQueues, ...limiters]) paths.machines.delete(path);
   const machines = (await readAll('machines', readMachine)).sort(byPath);
-  const found = { locks, elections: elections.sort(byPath), jobs, machines, taskQueues, limiters };
+  const partitions = (await readAll('partitions', readPartitions)).sort(byPath);
+  const found = { locks, elections: elections.sort(byPath), jobs, machines, taskQueues, limiters, partitions };
   const queues = (await readAll('recipeQueues', readQueue)).sort(byPath);
   const values = (await readAll('values', readValue)).sort(byPath);
   const { listed, survey } = sources;
@@ -75,8 +77,9 @@ async function findPaths(reader: Reader, { survey, root, listed }: Sources, gaps
   }
   // The ephemerals of the sessions lead to lines that the survey has not reached.
   const members = listed?.sessions.flatMap(({ ephemerals }) => ephemerals).filter((path) => parseMember(baseNameOf(path))) ?? [];
+  const isOfGroup = (path: string): boolean => path !== '/' && (paths.partitions.has(path) || isOfGroup(parentOf(path)));
   for (const path of [...pathsOf(survey, 'line'), ...members.map(parentOf)])
-    if (!paths.locks.has(path) && !paths.leaders.has(path)) paths.locks.set(path, path);
+    if (!paths.locks.has(path) && !paths.leaders.has(path) && !isOfGroup(path)) paths.locks.set(path, path);
   for (const path of pathsOf(survey, 'machine')) paths.machines.set(path, path);
   for (const path of pathsOf(survey, 'queue')) paths.recipeQueues.set(path, path);
   return paths;

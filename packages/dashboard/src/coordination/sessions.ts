@@ -14,11 +14,11 @@ interface SessionDraft {
 
 /** @param owners the sessions of further ephemerals, by path. */
 export function sessionsOf(
-  found: Pick<Coordination, 'locks' | 'elections' | 'jobs' | 'machines' | 'taskQueues' | 'limiters'>,
+  found: Pick<Coordination, 'locks' | 'elections' | 'jobs' | 'machines' | 'taskQueues' | 'limiters' | 'partitions'>,
   listed: SessionsReport['sessions'],
   owners: ReadonlyMap<string, string>,
 ): Session[] {
-  const { locks, elections, jobs, machines, taskQueues, limiters } = found;
+  const { locks, elections, jobs, machines, taskQueues, limiters, partitions } = found;
   const drafts = new Map<string, SessionDraft>(listed.map(({ id }) => [id, { roles: new Map() }]));
   const note = (session: string, path: string, role?: string, instance?: string): void => {
     const draft: SessionDraft = drafts.get(session) ?? { roles: new Map() };
@@ -34,6 +34,7 @@ export function sessionsOf(
   for (const { name, waiters } of locks) noteAll(waiters, `waits for the lock ${name}`);
   for (const { name, waiters } of elections) noteAll(waiters, `stands for ${name}`);
   for (const { name, replicas } of machines) for (const { session, path } of replicas) note(session, path, `is a replica of ${name}`);
+  for (const { name, owners } of partitions) noteAll(owners, `owns partitions of ${name}`);
   const groups = [
     ...taskQueues.map((queue) => ({ ...queue, what: `the queue ${queue.name}`, verb: 'works on', members: queue.workers })),
     ...limiters.map((limiter) => ({ ...limiter, what: `the limiter ${limiter.name}`, verb: 'uses', members: limiter.users })),

@@ -64,7 +64,8 @@ export async function coordinatorRoots(reader: Reader, found: Survey): Promise<s
 
 /** Returns true if the reader of a kind of directory looks at this child itself. */
 function isExplained(kind: DirectoryKind | undefined, name: string): boolean {
-  if (kind === 'coordinator') return ['locks', 'leaders', 'jobs', 'job-history', 'job-requests', 'values', 'machines'].includes(name);
+  if (kind === 'coordinator')
+    return ['locks', 'leaders', 'jobs', 'job-history', 'job-requests', 'values', 'machines', 'partitions'].includes(name);
   return kind !== undefined && (kind !== 'line' || kindOf([name]) === 'line');
 }
 

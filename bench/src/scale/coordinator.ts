@@ -3,6 +3,7 @@ import { defineMachine } from '@quorate/machine';
 import { jobs } from './coordinator/jobs.js';
 import { limiters, permits } from './coordinator/limiters.js';
 import { leaders, locks, readers } from './coordinator/locks.js';
+import { partitions } from './coordinator/partitions.js';
 import { backlog, failures, kindsOfTasks, queues, tasks } from './coordinator/queues.js';
 import { nothing, ofService, type Service, schemaOf } from './coordinator/setup.js';
 import { largeData, oneValue, values } from './coordinator/values.js';
@@ -12,6 +13,7 @@ export const coordinatorWorkloads: Workloads = {
   locks: ofService('Requests for locks', 200, locks),
   readers: ofService('Holders of one shared lock', 90, readers),
   leaders: ofService('Leaderships', 100, leaders),
+  partitions: ofService('Partitions', 100, partitions),
   values: ofService('Values', 100, values),
   value: ofService('Callers of one value', 50, oneValue),
   data: ofService('Objects in a value or a task', 400, largeData),

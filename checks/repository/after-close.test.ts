@@ -287,6 +287,7 @@ const ROWS = {
     (it) => it.queue('a'),
     (it) => it.value('a', anything),
     (it) => it.lead('a', () => {}),
+    (it) => it.partitions('a', 1, () => {}),
     (it) => it.job('a', '0 3 * * *', () => {}),
     (it) => it.limiter('a', { atOnce: 1 }).run(() => {}),
     (it) => it.machine(counter),
@@ -327,6 +328,12 @@ const ROWS = {
     stop,
     WORKS,
     (it) => vi.waitUntil(() => it.leader(), SILENT_MS),
+  ),
+  Partitions: row(
+    () => coordinator.partitions('a', 1, () => {}),
+    stop,
+    WORKS,
+    (it) => it.ownerOf('0'),
   ),
   SessionLoop: row(
     () => coordinator.forEachSession(() => {}, { name: 'a' }),

@@ -27,6 +27,7 @@ test.each(
     lock: (use, coordinator) => coordinator.locks.request('a', use),
     job: (use, coordinator) => coordinator.job('a', { everyMs: 1_000 }, use),
     leader: (use, coordinator) => coordinator.lead('a', use),
+    shard: (use, coordinator) => coordinator.partitions('a', 1, use),
     session: (use, coordinator) => coordinator.forEachSession(use),
     task: (use, coordinator) => working(coordinator, use),
     failure: (use, coordinator) => working(coordinator, () => Promise.reject(new NonRetriableError('no')), { onFailed: use }),

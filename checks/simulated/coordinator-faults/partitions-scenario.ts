@@ -9,7 +9,7 @@ const BROKEN = 'broken';
 /** The partition that only the canary lists. */
 const ADDED = 'added';
 
-/** The time in which each sound partition must have an owner after the faults, in session timeouts. */
+/** The time after the faults in which each partition must have an owner, in session timeouts. */
 const RECOVERY = 3;
 
 const MINE = new Error('the task fails on purpose');

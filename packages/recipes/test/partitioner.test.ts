@@ -68,8 +68,8 @@ describe('work that throws', () => {
 });
 
 describe('different lists', () => {
-  it('give each partition to exactly one member that knows it, and equal lists the shares of divide', () => {
-    fc.assert(
+  it('give each partition to exactly one member that knows it, and equal lists the shares of divide', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.subarray(names(12)), { minLength: 1, maxLength: 5 }), (lists) => {
         const sharesOf = (all: readonly string[][]): string[][] => {
           const members = all.map((list, at) => ({ id: `m${at}`, data: Buffer.from(encodeMemberRecord(list)) }));

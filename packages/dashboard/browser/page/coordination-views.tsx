@@ -1,4 +1,4 @@
-/** The views of locks, elections, jobs, values, queues, limiters, partitions, machines and sessions. */
+/** The views of everything that coordinators and recipes store, and of the sessions. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useContext, useLayoutEffect, useState } from 'preact/hooks';
 import type { Contender, Coordination, Line, Machine, Queue, Replica, Session, TaskQueue, Topic, Value } from '../../src/answers.js';

@@ -28,9 +28,9 @@ async function put(key: string, body: string, mayForward: boolean): Promise<numb
   return (await fetch(`${owner}/${key}`, { method: 'PUT', body, headers: { 'x-forwarded-by': address }, signal })).status;
 }
 
-server.on('request', async (request, response) => {
+server.on('request', (request, response) => {
   const status = text(request).then((body) => put(request.url?.slice(1) ?? '', body, !request.headers['x-forwarded-by']));
-  response.writeHead(await status.catch(() => 503)).end();
+  void status.catch(() => 503).then((code) => response.writeHead(code).end());
 });
-process.once('SIGTERM', () => coordinator.close().then(() => server.close()));
+process.once('SIGTERM', () => void coordinator.close().then(() => server.close()));
 console.log(`serving at ${address}`);

@@ -10,10 +10,12 @@ export class Store implements AsyncDisposable {
   readonly refused: string[] = [];
   /** The greatest token of each partition. */
   readonly #tokens = new Map<string, number>();
-  readonly #server = createServer(async (request, response) => {
-    const value = await text(request).catch(() => undefined);
+  readonly #server = createServer((request, response) => {
     const [key, partition, token] = [request.url?.slice(1) ?? '', String(request.headers.partition), Number(request.headers.token)];
-    response.writeHead(value !== undefined && this.#write(key, value, partition, token) ? 204 : 409).end();
+    text(request).then(
+      (value) => response.writeHead(this.#write(key, value, partition, token) ? 204 : 409).end(),
+      () => response.destroy(),
+    );
   });
 
   /** Returns the address. */

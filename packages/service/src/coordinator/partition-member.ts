@@ -1,6 +1,6 @@
 /** This instance in a group of partitions: a `Partitioner`'s part, on one session after another. */
 import { type Client, endsWithin, isFinal, onEnd, unlessAborted, untilAborted, withSignals } from '@quorate/client/internal';
-import { callbackArgument, checkMs, checkOptions, checkWhole } from '@quorate/protocol/internal';
+import { callbackArgument, checkMs, checkWhole } from '@quorate/protocol/internal';
 import {
   deriveSignal,
   type OwnedPartition,
@@ -88,7 +88,6 @@ export class PartitionMember implements Partitions<unknown> {
 
   /** @throws TypeError if an argument is wrong. */
   constructor(context: Context, { name, partitions, task, options, closing }: MemberOptions) {
-    checkOptions('partitions', options, ['data', 'rebalanceDelayMs']);
     const { rebalanceDelayMs = REBALANCE_DELAY_MS } = options;
     checkMs('rebalanceDelayMs', rebalanceDelayMs);
     const data = publishedData(options.data === undefined ? context.instance : options.data);

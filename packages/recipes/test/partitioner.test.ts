@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { encodeMemberRecord } from '../src/formats/partition-records.js';
 import { shareOf } from '../src/groups/partition-shares.js';
-import { divide, Membership, type OwnedPartition, Partitioner, type PartitionerOptions, pause } from '../src/index.js';
+import { divide, Membership, memberFor, type OwnedPartition, Partitioner, type PartitionerOptions, pause } from '../src/index.js';
 import { atOnce } from '../src/parts/steps.js';
 import { virtualEnsemble } from './virtual-ensemble.ts';
 
@@ -68,6 +68,47 @@ describe('work that throws', () => {
 });
 
 describe('different lists', () => {
+  const keys = names(200);
+  const refusedBy = ({ partitioner }: Awaited<ReturnType<typeof join>>): string[] =>
+    keys.filter((key) => {
+      try {
+        return partitioner.partitionOf(key) === undefined;
+      } catch (error) {
+        expect(error).toMatchObject({ code: 'CONFLICT', message: expect.stringContaining('another list') });
+        return true;
+      }
+    });
+  const disputed = keys.filter((key) => memberFor(key, names(8)) !== memberFor(key, names(10)));
+
+  it('give no key two owners: the later member refuses those that move, also in a rollback', async () => {
+    const members = [];
+    for (const [id, count] of Object.entries({ a: 8, b: 8, c: 10, d: 8 })) {
+      members.push(await join({ id, partitions: names(count) }));
+      await pass(500);
+    }
+    expect(disputed.length).toBeGreaterThan(20);
+    expect(members.map(refusedBy)).toEqual([[], [], disputed, disputed]);
+    for (const leaving of [0, 1]) await members[leaving]?.leave();
+    await pass(500);
+    expect(members.slice(2).map(refusedBy)).toEqual([[], disputed]);
+    await members[2]?.leave();
+    await pass(500);
+    expect(members.slice(3).map(refusedBy)).toEqual([[]]);
+  });
+
+  it('count until the work of a member that has left has drained', async () => {
+    const work = ({ stopping }: OwnedPartition) => aborted(stopping).then(() => sleep(2_000));
+    const old = await join({ drainMs: 5_000, work });
+    await pass(500);
+    old.stop.abort();
+    await pass(100);
+    const next = await join({ partitions: names(10) });
+    await pass(1_000);
+    expect([next.owned(), refusedBy(next)]).toEqual([['p8', 'p9'], disputed]);
+    await pass(2_000);
+    expect(refusedBy(next)).toEqual([]);
+  });
+
   it('give each partition to exactly one member that knows it, and equal lists the shares of divide', async () => {
     await fc.assert(
       fc.property(fc.array(fc.subarray(names(12)), { minLength: 1, maxLength: 5 }), (lists) => {

@@ -142,3 +142,16 @@ test('wrong arguments are refused at once', async () => {
   expect(call(1, { id: 'a' })).toThrow(TypeError);
   expect(call(1, { rebalanceDelayMs: -1 })).toThrow('rebalanceDelayMs');
 });
+
+test('an instance with more partitions refuses the keys that move, until the earlier one has stopped', async () => {
+  const world = await World.start();
+  const old = await join(world, 'a');
+  await world.pass(500);
+  const orders = (await world.join()).coordinator.partitions('orders', 8, () => {});
+  const key = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'].find((one) => Number(orders.partitionOf(one)) >= 4) as string;
+  await world.pass(4_000);
+  expect(() => orders.partitionOf(key)).toThrow('has begun earlier with another list');
+  await world.settled(old.orders.stop());
+  await world.pass(500);
+  expect(Number(orders.partitionOf(key))).toBeGreaterThanOrEqual(4);
+});

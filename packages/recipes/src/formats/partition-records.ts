@@ -6,6 +6,9 @@ const PARTITIONS_FORMAT = 1;
 /** The directory with a znode for each member. */
 export const MEMBERS = 'members';
 
+/** The directory with the list of each member, for as long as any of its work runs. */
+export const LISTS = 'lists';
+
 /** The directory with a lock for each partition. */
 export const PARTITIONS = 'partitions';
 

@@ -8,6 +8,7 @@ import { RecipeError } from '../parts/recipe-error.js';
 import { type Steps, stepByStep } from '../parts/steps.js';
 import { untilGone } from '../parts/znode-waits.js';
 import type { GroupView } from './group-view.js';
+import { ListInUse } from './list-in-use.js';
 import { type Joined, Membership } from './membership.js';
 import { type ClaimOptions, PartitionClaim } from './partition-claim.js';
 import { type Share, shareOf } from './partition-shares.js';
@@ -24,6 +25,7 @@ export interface ParticipationOptions extends ClaimOptions {
 
 export class Participation {
   readonly #options: ParticipationOptions;
+  readonly #listInUse: ListInUse;
   readonly #stop = new AbortController();
   /** The partitions that this member has or waits for, each with the end of its claim. */
   readonly #claims = new Map<string, { readonly claim: PartitionClaim; readonly ended: Promise<void> }>();
@@ -33,6 +35,12 @@ export class Participation {
 
   constructor(options: ParticipationOptions) {
     this.#options = options;
+    this.#listInUse = new ListInUse(options.client, options.list, options.acl);
+  }
+
+  /** Does what `Partitioner.partitionOf` does. */
+  partitionOf(key: string): string {
+    return this.#listInUse.partitionOf(key);
   }
 
   get claims(): PartitionClaim[] {
@@ -46,7 +54,7 @@ export class Participation {
     try {
       await using view = await membership.view({ signal });
       await using joined = await this.#join(membership, { signal });
-      await this.#takePart(view, joined, signal);
+      await this.#listInUse.use(String(joined.fencingToken), { signal }, () => this.#takePart(view, joined, signal));
     } catch (error) {
       if (signal?.aborted !== true || error !== abortReason(signal)) throw error;
     }
@@ -150,7 +158,7 @@ export class Participation {
     const { list, log } = this.#options;
     const { path } = list;
     if (differing.length > 0 && !this.#hasWarned.differing) {
-      const fact = `the member ${differing[0]} of ${path} lists other partitions than this one, so partitionOf can differ between the two`;
+      const fact = `the member ${differing[0]} of ${path} lists other partitions than this one, so partitionOf of the later one refuses some keys`;
       log('warn', { path, members: differing }, `${fact}: give all members the same list`);
     }
     if (unlisted.length > 0 && !this.#hasWarned.unlisted) {

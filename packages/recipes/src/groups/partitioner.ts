@@ -71,7 +71,6 @@ export interface PartitionerOptions<Data = string> extends ZnodeOptions {
  */
 export class Partitioner<Data = string> {
   readonly path: string;
-  readonly #list: PartitionList;
   readonly #owners: PartitionOwners;
   readonly #participation: Participation;
   readonly #changes = new EventStream<PartitionChange>();
@@ -87,15 +86,15 @@ export class Partitioner<Data = string> {
     const { rebalanceDelayMs = id === undefined ? REBALANCE_DELAY_MS : 0 } = options;
     validatePath(path);
     checkOptions('Partitioner', options, ['id', 'partitions', 'data', 'drainMs', 'rebalanceDelayMs', 'stopOnError', 'work', 'acl']);
-    this.#list = new PartitionList(path, partitions);
+    const list = new PartitionList(path, partitions);
     checkFunction('work', work, 'a function of an owned partition');
     checkMs('drainMs', drainMs);
     checkMs('rebalanceDelayMs', rebalanceDelayMs);
     this.path = path;
-    this.#owners = new PartitionOwners(client, this.#list);
+    this.#owners = new PartitionOwners(client, list);
     this.#participation = new Participation({
       client,
-      list: this.#list,
+      list,
       acl,
       id,
       data: publishedData(data),
@@ -124,9 +123,12 @@ export class Partitioner<Data = string> {
   /**
    * Returns the partition of a key. It is the same in every process and release, for the same
    * partitions in any order.
+   *
+   * @throws RecipeError CONFLICT during `run`, while a member that has begun earlier has a list
+   * that gives this key another partition.
    */
   partitionOf(key: string): string {
-    return this.#list.partitionOf(key);
+    return this.#participation.partitionOf(key);
   }
 
   /**

@@ -51,7 +51,12 @@ export interface PartitionsOptions<Data> {
 }
 
 export interface Partitions<Data> {
-  /** Returns the partition of a key. It is the same in every process and release. */
+  /**
+   * Returns the partition of a key. It is the same in every process and release.
+   *
+   * @throws RecipeError CONFLICT while an instance that has begun earlier has a list that gives
+   * this key another partition.
+   */
   partitionOf(key: string): string;
   /**
    * Returns the `data` of the instance that owns a partition; undefined if none does at the moment.
@@ -137,7 +142,7 @@ export class PartitionMember implements Partitions<unknown> {
   }
 
   partitionOf(key: string): string {
-    return this.#list.partitionOf(key);
+    return (this.#participation ?? this.#list).partitionOf(key);
   }
 
   async ownerOf(partition: string, options?: AbortOptions): Promise<unknown> {

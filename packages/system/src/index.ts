@@ -6,7 +6,7 @@ export type { Logger } from './logging/logger.js';
 export type { ExaminedMachine } from './machines/examine-machine.js';
 export { readMachine } from './machines/read-machine.js';
 export { startMachine } from './machines/start-machine.js';
-export type { StartMachineOptions } from './machines/start-machine-options.js';
+export type { MediumMachineOptions, StartMachineOptions } from './machines/start-machine-options.js';
 export type { HttpPort } from './net/http/http-port.js';
 export { ListenError, type ListenErrorCode } from './net/listen-error.js';
 export type { ListenerCounts } from './net/listener-counts.js';

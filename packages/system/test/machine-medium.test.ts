@@ -77,7 +77,7 @@ test("the medium's errors reach the logger, and close waits for its last call", 
 test.each([
   [{ secret: 'x'.repeat(32) }, 'medium and secret exclude each other'],
   [{ bindHost: '127.0.0.1' }, 'medium and bindHost exclude each other'],
-  [{ peers: { 1: 'host:port' } }, 'peers must be a list of different sids'],
+  [{ peers: { 1: 'host:port' } }, 'peers must be a list of sids'],
   [{ peers: [2, 3] }, "with this replica's, 1"],
   [{ peers: [1, 1] }, 'different sids'],
   [{ peers: [1, 255] }, 'each sid in peers'],

@@ -46,16 +46,14 @@ export interface StartMachineOptions extends MachineOptions, MemberSettings {
 /** The options that would have no effect on a medium. Some of them promise protection. */
 const OF_A_PORT = ['secret', 'tls', 'insecurePeers', 'bindHost'] as const;
 
-/**
- * The options of a replica whose peers are on your own network.
- *
- * @inline
- */
+/** The options of a replica whose peers are on your own network. */
 export interface MediumMachineOptions extends Omit<StartMachineOptions, 'peers' | 'secret' | 'tls' | 'insecurePeers' | 'bindHost'> {
   /** Your network. The replica then opens no port. */
   readonly medium: EnsembleMedium;
   /** The sid of each replica, this one included. At the first start they are the voters. */
   readonly peers: readonly Sid[];
+  readonly secret?: undefined;
+  readonly tls?: undefined;
 }
 
 /** The rule of an option that `MachineMember` checks, or its network. */
@@ -104,9 +102,10 @@ export function checkedSids(options: MediumMachineOptions): readonly Sid[] {
   const excluded = OF_A_PORT.find((name) => Reflect.get(options, name) !== undefined);
   if (excluded !== undefined)
     throw new TypeError(`medium and ${excluded} exclude each other: the medium alone reaches the peers, and must protect their traffic`);
-  const isList = Array.isArray(peers) && peers.includes(sid) && new Set(peers).size === peers.length;
-  checkOption(isList, 'peers', `a list of different sids with this replica's, ${sid}, because a medium has no ports`, peers);
+  if (!Array.isArray(peers)) throw new TypeError('peers must be a list of sids, like [1, 2, 3], because a medium has no ports');
   for (const peer of peers) checkWhole('each sid in peers', peer, 1, SID_MAX);
+  const isList = peers.includes(sid) && new Set(peers).size === peers.length;
+  checkOption(isList, 'peers', `a list of different sids with this replica's, ${sid}`, peers);
   return peers.toSorted((one, other) => one - other);
 }
 

@@ -16,6 +16,8 @@ import { checkMachineOptions, type MediumMachineOptions, type StartMachineOption
 /** The wait of a full disk for a snapshot. The store gets one only when it has been made. */
 const ROOM_WAIT_MS = 60_000;
 
+/** Starts a replica whose peers are on your own network. All else is as with ports. */
+export function startMachine<State, C>(machine: Machine<State, C>, options: MediumMachineOptions): Promise<MachineMember<State, C>>;
 /**
  * Starts a replica, and resolves when its port is open and its directory is read. It may still be
  * waiting for the others then. Calls wait with it, and so does `ready`. With `medium`, it opens no
@@ -30,6 +32,7 @@ const ROOM_WAIT_MS = 60_000;
  * await using replica = await startMachine(bank, { sid: 1, dataDir: 'data/1', peers });
  * const balance = await replica.submit('deposit', { to: 'ann', amount: 5 });
  */
+export function startMachine<State, C>(machine: Machine<State, C>, options: StartMachineOptions): Promise<MachineMember<State, C>>;
 export async function startMachine<State, C>(
   machine: Machine<State, C>,
   options: StartMachineOptions | MediumMachineOptions,

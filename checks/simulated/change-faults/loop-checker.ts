@@ -113,13 +113,13 @@ export class LoopChecker {
   }
 
   #checkCause(code: 'TOO_OLD' | 'UNREADABLE', askedAtMs: number): void {
-    const { world, site, history, client } = this.#loop;
+    const { world, site, history } = this.#loop;
     world.sometimes.note(`a loop ends with ${code}`);
     if (code === 'UNREADABLE' && !site.hadFaultyReads(askedAtMs))
       this.#fail('NoFalseRefusal', 'it gets UNREADABLE, although no read has failed');
     const from = this.at ?? this.#began.head;
     if (this.#hasSeenRestore || !history.has(from)) return;
-    const sound = site.soundServers(client, askedAtMs);
+    const sound = site.soundServers(askedAtMs);
     const keeper = sound.find((sid) => site.mustReach(sid, (from.previous ?? from).zxid));
     if (keeper !== undefined)
       this.#fail('NoFalseRefusal', `it gets ${code}, although server ${keeper} is sound and must have ${formatZxid(from.zxid)}`);

@@ -128,15 +128,13 @@ export class Site {
     return Math.max(this.#stalledUntilMs, ...this.#misreadUntilMs.values()) >= sinceMs;
   }
 
-  /** Returns the servers that a client could move to and read from, ever since that time. */
-  soundServers({ sessionId }: Client, sinceMs: number): Sid[] {
-    // A move needs a commit, which a partition or a stalled store can hold up.
+  /** Returns the servers that a client could open a session at and read from, ever since that time. */
+  soundServers(sinceMs: number): Sid[] {
+    // A session needs a commit, which a partition or a stalled store can hold up.
     if (Math.max(this.#cutUntilMs, this.#stalledUntilMs) >= sinceMs) return [];
     const isSteady = (sid: Sid): boolean => Math.max(this.#changedAtMs.get(sid) ?? -1, this.#misreadUntilMs.get(sid) ?? -1) < sinceMs;
-    const isInReach = (sid: Sid): boolean =>
-      !this.#plan.localSessions || this.ensemble.acceptorOf(sid).reportingServer?.portsOf(sessionId).length === 1;
     const serving = this.ensemble.servers.filter(({ serving, role }) => serving && role !== 'none');
-    return serving.map(({ sid }) => sid).filter((sid) => isSteady(sid) && isInReach(sid));
+    return serving.map(({ sid }) => sid).filter(isSteady);
   }
 
   mustReach(sid: Sid, zxid: Zxid): boolean {

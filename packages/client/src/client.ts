@@ -402,7 +402,7 @@ export class Client extends SessionHolder {
    * for await (const item of client.changes('/orders', { after: saved })) await save(item);
    */
   changes(path: string, options?: ChangesOptions): AsyncIterable<ChangesItem> {
-    return followChanges(this, this.dispatch, path, options);
+    return followChanges({ client: this, dispatch: this.dispatch, connect: Client.connect }, path, options);
   }
 
   /**

@@ -42,8 +42,6 @@ const REFUSALS = ['NO_CURSOR', 'TOO_OLD', 'OTHER_HISTORY', 'UNREADABLE'] as cons
 export interface PageRefusal {
   readonly refusal: (typeof REFUSALS)[number];
   readonly reason: string;
-  /** True if the session is local, so that asking another server would end it. */
-  readonly isSessionLocal?: boolean;
 }
 
 export interface ChangesPage {
@@ -103,7 +101,6 @@ export function encodePage(page: ChangesPage | PageRefusal): Uint8Array {
   } else {
     writer.int(REFUSALS.indexOf(page.refusal));
     writer.string(page.reason);
-    writer.bool(page.isSessionLocal === true);
   }
   return writer.take();
 }
@@ -119,7 +116,7 @@ export function decodePage(bytes: Uint8Array): ChangesPage | PageRefusal {
   const page =
     index === NO_REFUSAL
       ? { items: reader.vector(readItem, ITEM_BYTES_MIN), end: readCursor(reader), hasMore: reader.bool() }
-      : { refusal: nameAt(REFUSALS, index), reason: reader.string(), isSessionLocal: reader.bool() };
+      : { refusal: nameAt(REFUSALS, index), reason: reader.string() };
   reader.finish();
   return page;
 }

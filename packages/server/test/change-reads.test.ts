@@ -17,10 +17,10 @@ function answerOf(path: string, readers: ChangeReaders) {
   const status = { state: 'LOOKING', leader: undefined, epoch: 1, serving: false, votes: true } as const;
   const reads = new ChangeReads({ host: { database: new Database(), status }, clock, deliveredLog, changeReaders, onFailure: vi.fn() });
   const pending = { port: { isClosed: false, synced() {} }, authIds: [] } as unknown as PendingRequest;
-  reads.begin(pending, path, { timeOut: 10_000, scope: 'ENSEMBLE' });
+  reads.begin(pending, path, 10_000);
   clock.advance(0);
   expect(deliveredLog).not.toHaveBeenCalled();
-  const { err, response } = reads.answer(pending) ?? {};
+  const { err, response } = reads.answer(pending);
   return response === undefined ? err : decodePage((response as { data: Uint8Array }).data);
 }
 

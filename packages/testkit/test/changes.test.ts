@@ -1,7 +1,7 @@
 /** `client.changes` against an ensemble in virtual time. */
 import { LogStorage } from '@quorate/log';
 import { type DiskCall, MemoryDisk, SeededRandom } from '@quorate/ports';
-import { CHANGES_PATH, OpCode, type Request } from '@quorate/protocol/internal';
+import { CHANGES_PATH, type ClientMessage, OpCode } from '@quorate/protocol/internal';
 import {
   type Acl,
   type Change,
@@ -22,7 +22,6 @@ import { RestorableStores, type StoreCopy } from '../../../checks/harness/restor
 import { EagerClock } from '../src/scenario/eager-clock.js';
 
 const QUIET = { debug() {}, info() {}, warn() {}, error() {} };
-const OPENING_MS = 4;
 const SUPER = 'super:secret';
 const aclOf = (login: string, perms: number = Permission.READ): Acl[] => [{ perms, id: { scheme: 'digest', id: digestId(login) } }];
 
@@ -30,9 +29,11 @@ interface Site extends EnsembleOptions {
   /** True for stores on disks. */
   readonly onDisks?: boolean;
   readonly startMs?: number;
+  /** The login of every client of `connect`. */
+  readonly login?: string;
 }
 
-async function start({ onDisks = false, startMs, ...options }: Site = {}) {
+async function start({ onDisks = false, startMs, login, ...options }: Site = {}) {
   const clock = new EagerClock(startMs);
   const disks = new Map<number, MemoryDisk>();
   const faults = { onCall: (_sid: number, _call: DiskCall): 'IO' | undefined => undefined };
@@ -61,7 +62,11 @@ async function start({ onDisks = false, startMs, ...options }: Site = {}) {
     await clock.settle(ensemble.close());
     expect(failures).toEqual([]);
   });
-  const connect = (more: Parameters<Ensemble['connect']>[0] = {}) => clock.settle(ensemble.connect({ logger: QUIET, ...more }));
+  const connect = async (more: Parameters<Ensemble['connect']>[0] = {}): Promise<Client> => {
+    const client = await clock.settle(ensemble.connect({ logger: QUIET, ...more }));
+    if (login !== undefined) await client.addAuth('digest', login);
+    return client;
+  };
   /** Opens a loop. Its `next` moves the time until the item has come. */
   const follow = (client: Client, path: string, more?: ChangesOptions) => {
     const loop = client.changes(path, more)[Symbol.asyncIterator]();
@@ -82,30 +87,28 @@ async function start({ onDisks = false, startMs, ...options }: Site = {}) {
     for (const sid of sids) ensemble.restart(sid);
     for (const server of sids) await clock.settle(ensemble.ready({ server }));
   };
-  const serverOf = ({ sessionId }: Client): number | undefined =>
-    [1, 2, 3].find((sid) => ensemble.acceptorOf(sid).reportingServer?.portsOf(sessionId).length === 1);
   const count = (client: Client, path: string, from: number, to: number) =>
     clock.settle(
       (async () => {
         for (let n = from; n <= to; n++) await client.setData(path, String(n));
       })(),
     );
-  /** Connects a client to server 1, with a function between its requests and each server. */
-  const connectThrough = async (change: (request: Request, sid: number) => Request): Promise<Client> => {
+  /** Connects a client to server 1, with a function that changes or drops its messages. */
+  const connectThrough = async (change: (message: ClientMessage, sid: number) => ClientMessage | undefined): Promise<Client> => {
     const inner = ensemble.connector();
     const open: typeof inner.connect = (index, handler) => {
-      const connection = inner.connect(index, { ...handler, onOpen: () => clock.setTimer(OPENING_MS, () => handler.onOpen()) });
-      return {
-        close: () => connection.close(),
-        send: (message) =>
-          connection.send(message.kind === 'request' ? { ...message, request: change(message.request, index + 1) } : message),
+      const connection = inner.connect(index, handler);
+      const send = (message: ClientMessage): void => {
+        const changed = change(message, index + 1);
+        if (changed !== undefined) connection.send(changed);
       };
+      return { close: () => connection.close(), send };
     };
     const client = await clock.settle(Client.connect({ connector: { servers: 3, connect: open }, clock, firstServer: 0, logger: QUIET }));
     onTestFinished(() => clock.settle(client.close()));
     return client;
   };
-  return { connectThrough, clock, ensemble, disks, faults, connect, follow, now, restart, serverOf, count, client: await connect() };
+  return { connectThrough, clock, ensemble, disks, faults, connect, follow, now, restart, count, client: await connect() };
 }
 
 function textOf(changes: readonly Change[]): string {
@@ -114,8 +117,9 @@ function textOf(changes: readonly Change[]): string {
 }
 
 /** Returns a request that gets the answer of a server without virtual znodes. */
-function asApache(request: Request): Request {
-  return request.type === OpCode.getData ? { ...request, path: '/missing' } : request;
+function asApache(message: ClientMessage, path = '/missing'): ClientMessage {
+  const isRead = message.kind === 'request' && message.request.type === OpCode.getData;
+  return isRead ? { ...message, request: { type: OpCode.getData, path, watch: false } } : message;
 }
 
 function counted(path: string, from: number, to: number): string[] {
@@ -486,27 +490,14 @@ describe('the stored log', () => {
     expect(await follow(client, '/n').take(1)).toEqual(['CREATED /n=300@300']);
   });
 
-  test('is found at another server if this one has got a snapshot, and no call of the client fails', async () => {
-    const { ensemble, disks, connect, follow, after, clock, serverOf } = await withHistory();
-    for (const sid of [1, 2]) {
-      ensemble.crash(sid);
-      disks.delete(sid);
-      ensemble.restart(sid);
-      await clock.settle(ensemble.ready({ server: sid }));
-    }
-    const reader = await connect({ server: 1 });
-    const loops = [follow(reader, '/n', { after }).loop, follow(reader, '/', { after }).loop];
-    const writing = Promise.all(Array.from({ length: 50 }, (_, n) => reader.create(`/w${n}`)));
-    const firsts = await clock.settle(Promise.all(loops.map((loop) => loop.next())));
-    expect(firsts.map(({ value }) => textOf(value.changes))).toEqual(['CHANGED /n=1@1', 'CHANGED /n=1@1']);
-    expect([serverOf(reader), (await writing).length]).toEqual([3, 50]);
-
-    ensemble.crash(3);
-    await expect(follow(reader, '/n', { after }).next()).rejects.toMatchObject({ code: 'TOO_OLD' });
-  });
-
-  test('is found at a server that is behind the client for a moment', async () => {
-    const { ensemble, disks, connect, follow, after, clock } = await withHistory();
+  /** Returns a site at which only server 3 has the history, and has more than a page of it. */
+  async function withOneKeeper(options: Site = {}) {
+    const site = await withHistory(options);
+    const { ensemble, disks, clock } = site;
+    await clock.settle(site.client.close());
+    const client = await site.connect({ server: 3 });
+    for (const path of ['/x', '/y']) await clock.settle(client.create(path, new Uint8Array(300_000)));
+    await site.count(client, '/n', 301, 301);
     for (const sid of [1, 2]) {
       ensemble.crash(sid);
       disks.delete(sid);
@@ -514,48 +505,93 @@ describe('the stored log', () => {
       await clock.settle(ensemble.ready({ server: sid }));
     }
     await clock.settle(ensemble.handOver({ to: 1 }));
-    ensemble.stallDisk(3, { flushMs: 20 });
+    await clock.settle(client.close());
+    const connectionCount = () => [1, 2, 3].map((sid) => ensemble.acceptorOf(sid).reportingServer?.connectionCount);
+    return { ...site, connectionCount };
+  }
+
+  test.each([false, true])('is found at another server, and the session stays (localSessions: %s)', async (localSessions) => {
+    const site = await withOneKeeper({ localSessions, changeReaders: { '/': aclOf('ann:1') }, login: 'ann:1' });
+    const { ensemble, connect, follow, after, count, clock, connectionCount } = site;
     const reader = await connect({ server: 1 });
+    const onState = vi.fn();
+    reader.onState(onState);
+    const { take } = follow(reader, '/n', { after });
+    expect(await take(301)).toEqual(counted('/n', 1, 301));
+    await count(reader, '/n', 302, 302);
+    expect(await take(1)).toEqual(counted('/n', 302, 302));
+    await clock.advance(100);
+    expect([onState.mock.calls, connectionCount()]).toEqual([[], [1, 0, 0]]);
+
+    ensemble.crash(3);
+    const beganMs = clock.now();
+    await expect(follow(reader, '/n', { after }).next()).rejects.toMatchObject({ code: 'TOO_OLD' });
+    expect(clock.now()).toBe(beganMs);
+  });
+
+  test.each([
+    ['that is behind the client', 3],
+    ["that is ahead of the client's", 2],
+  ])('is found at a server %s', async (_, slow) => {
+    const { ensemble, connect, follow, after, count } = await withOneKeeper();
+    const [reader, writer] = [await connect({ server: 2 }), await connect({ server: 1 })];
+    ensemble.stallDisk(slow, { flushMs: 200 });
+    const { take } = follow(reader, '/n', { after });
+    await take(1);
+    await count(writer, '/n', 302, 304);
+    expect(await take(303)).toEqual(counted('/n', 2, 304));
+    await count(writer, '/n', 305, 305);
+    expect(await take(1)).toEqual(counted('/n', 305, 305));
+  });
+
+  test.each([
+    ['does not support it', asApache],
+    ['is frozen', () => undefined],
+  ])("is found beyond a server that %s, and the client's calls do not wait", async (_, atSecond) => {
+    const { connectThrough, follow, after, clock, ensemble } = await withOneKeeper();
+    const reader = await connectThrough((message, sid) => (sid === 2 ? atSecond(message) : message));
+    const lease = reader.leaseSignal;
+    ensemble.crash(3);
+    const failing = follow(reader, '/n', { after })
+      .loop.next()
+      .catch((error) => error);
+    for (let n = 0; n < 100; n++) {
+      const beganMs = clock.now();
+      await clock.settle(reader.exists('/n'));
+      expect(clock.now()).toBe(beganMs);
+      await clock.advance(50);
+    }
+    expect([await clock.settle(failing), lease.aborted]).toMatchObject([{ code: 'TOO_OLD' }, false]);
+    ensemble.restart(3);
+    await clock.settle(ensemble.ready({ server: 3 }));
     expect(await follow(reader, '/n', { after }).take(1)).toEqual(counted('/n', 1, 1));
   });
 
-  test('is not sought at another server by a local session, which the move would end', async () => {
-    const { connect, follow, after } = await withHistory({ historyBytesMin: 0, localSessions: true });
-    const reader = await connect();
-    const refusal = { code: 'TOO_OLD', message: expect.stringContaining('a local session') };
-    await expect(follow(reader, '/n', { after }).next()).rejects.toMatchObject(refusal);
-    expect(await follow(reader, '/n').take(1)).toEqual(['CREATED /n=300@300']);
-  });
-
-  test('is found beyond a server that does not support it, also by several loops at once', async () => {
-    const { connectThrough, faults, follow, after, clock } = await withHistory();
-    faults.onCall = (sid, { operation, file }) => (operation === 'open' && sid === 1 && file?.startsWith('segment') ? 'IO' : undefined);
-    for (let laterMs = 0; laterMs < 4 * OPENING_MS; laterMs += 0.5) {
-      const old = Number.isInteger(laterMs) ? 2 : 3;
-      const reader = await connectThrough((request, sid) => (sid === old ? asApache(request) : request));
-      const first = () => follow(reader, '/n', { after }).loop.next();
-      const later = async () => {
-        await new Promise<void>((resolve) => clock.setTimer(laterMs, resolve));
-        return first();
-      };
-      const firsts = await clock.settle(Promise.all([first(), later()]));
-      expect(firsts.map(({ value }) => textOf(value.changes))).toEqual(['CHANGED /n=1@1', 'CHANGED /n=1@1']);
-    }
+  test.each(['is left', 'is aborted', 'loses its client'])('is no longer read at another server if the loop %s', async (way) => {
+    const { connect, follow, after, clock, connectionCount } = await withOneKeeper();
+    const [reader, controller] = [await connect({ server: 1 }), new AbortController()];
+    const { loop, next } = follow(reader, '/n', { after, signal: controller.signal });
+    await next();
+    expect(connectionCount()[2]).toBe(1);
+    if (way === 'is left') await loop.return?.();
+    else if (way === 'is aborted') controller.abort();
+    else await reader.close();
+    await clock.advance(100);
+    expect(connectionCount()[2]).toBe(0);
   });
 
   test('that fails stops no server, and is read at another', async () => {
-    const { faults, connect, follow, after, serverOf, count } = await withHistory();
+    const { faults, connect, follow, after, count } = await withHistory();
     let failing = [1, 2, 3];
-    faults.onCall = (sid, { operation }) => (operation === 'open' && failing.includes(sid) ? 'IO' : undefined);
+    faults.onCall = (sid, { operation, file }) =>
+      operation === 'open' && file?.startsWith('segment') && failing.includes(sid) ? 'IO' : undefined;
     const reader = await connect({ server: 1 });
     await expect(follow(reader, '/n', { after }).next()).rejects.toMatchObject({
       code: 'UNREADABLE',
       message: expect.stringContaining('cannot read its log'),
     });
-    expect(serverOf(reader)).toBe(1);
     failing = [1, 3];
     expect(await follow(reader, '/n', { after }).take(2)).toEqual(counted('/n', 1, 2));
-    expect(serverOf(reader)).toBe(2);
     failing = [];
     await count(reader, '/n', 301, 302);
   });
@@ -600,10 +636,23 @@ describe('the stored log', () => {
     await count(client, '/n', 51, 51);
     expect([await recent.take(1), clock.now()]).toEqual([counted('/n', 51, 51), beganMs]);
     expect(await clock.settle(Promise.all(failing))).toMatchObject([{ code: 'UNREADABLE' }, { code: 'UNREADABLE' }]);
-    // Each asks the only server a second time.
-    expect(clock.now() - beganMs).toBeGreaterThan(2 * waitMs - 100);
-    expect(clock.now() - beganMs).toBeLessThanOrEqual(2 * waitMs);
+    expect(Math.round(clock.now() - beganMs)).toBe(waitMs);
     expect(reads).toHaveLength(1);
+  });
+
+  test.each([
+    [400, 'TOO_OLD'],
+    [1_500, 'UNREADABLE'],
+  ])('whose reads take %i ms gives each of many readers %s', async (readMs, code) => {
+    const { connect, follow, after, store, clock } = await withOwnStore();
+    store.readLog = (read) => clock.setTimer(readMs, read);
+    const readers = [await connect(), await connect(), await connect()];
+    const codes = readers.map((reader) =>
+      follow(reader, '/n', { after })
+        .loop.next()
+        .catch((error) => error.code),
+    );
+    expect(await clock.settle(Promise.all(codes))).toEqual([code, code, code]);
   });
 
   test('that is slow keeps the order of the calls behind it', async () => {
@@ -661,18 +710,17 @@ describe('a cursor of another history', () => {
 });
 
 describe('the loop', () => {
-  test('says that a server without the virtual znode does not support it, and trusts no real one', async () => {
+  test('is not misled by a real znode at the path of a page', async () => {
     const { client, follow } = await start();
     await client.create(`${CHANGES_PATH}NOW/n`, 'forged', { parents: true });
-    await expect(follow(client, '/n').next()).rejects.toMatchObject({ code: 'UNSUPPORTED' });
+    expect(await follow(client, '/n').next()).toMatchObject({ isListing: true });
   });
 
-  test("says so too at the NO_NODE of Apache's servers", async () => {
-    const { connectThrough, follow } = await start();
-    await expect(follow(await connectThrough(asApache), '/n').next()).rejects.toMatchObject({
-      code: 'UNSUPPORTED',
-      message: expect.stringContaining('Apache'),
-    });
+  test.each(['/missing', '/real'])("says that Apache's server does not support it, if that answers as for %s", async (path) => {
+    const { client, connectThrough, follow } = await start();
+    await client.create('/real', 'forged');
+    const reader = await connectThrough((message) => asApache(message, path));
+    await expect(follow(reader, '/n').next()).rejects.toMatchObject({ code: 'UNSUPPORTED', message: expect.stringContaining('Apache') });
   });
 
   test('throws at the end of its session', async () => {

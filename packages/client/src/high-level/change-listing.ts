@@ -26,12 +26,12 @@ interface Listing {
 
 export async function listSubtree(client: Client, pages: ChangePages, nodesMax: number): Promise<Listing> {
   for (;;) {
-    const { end } = await pages.after('NOW');
+    const start = await pages.now();
     let hasLostConnection = false;
     const ignoreStates = client.onState((state) => {
       hasLostConnection ||= !isConnected(state);
     });
-    const listing = await listSince(end, client, pages, nodesMax).finally(ignoreStates);
+    const listing = await listSince(start, client, pages, nodesMax).finally(ignoreStates);
     if (!hasLostConnection) return listing;
   }
 }

@@ -2,10 +2,8 @@
 import {
   type ChangesPage,
   type Cursor,
-  decodePage,
   hasHistory,
   isZooKeeperError,
-  NO_ZXID,
   OpCode,
   type PageItem,
   type PageRefusal,
@@ -20,8 +18,8 @@ import { type RetryRule, WHILE_IT_LIVES } from '../calls/retries.js';
 import type { Client } from '../client.js';
 import { addChroot, outerPath, removeChroot } from '../connection/chroot.js';
 import type { Dispatch } from '../machine/dispatch.js';
-import { unlessAborted, waitFor } from '../waiting/aborts.js';
-import { pause } from '../waiting/timers.js';
+import { waitFor } from '../waiting/aborts.js';
+import { type Detour, pageOf } from './detour.js';
 
 /** One change of a znode. `version` is that of its Stat after the change. */
 export type Change =
@@ -49,19 +47,11 @@ export class ChangesError extends Error {
 
 const LIST_AGAIN = 'begin again without the option after, and replace your copy by the listing';
 
-const STAYS = 'a local session cannot ask another server';
-
 const STEPS = {
-  TOO_OLD: `To keep more, raise the servers' historyBytesMin. For now, ${LIST_AGAIN}`,
+  TOO_OLD: `The server was restored, or has got a snapshot from its leader, or needs a higher historyBytesMin. For now, ${LIST_AGAIN}`,
   OTHER_HISTORY: `They were restored or replaced: ${LIST_AGAIN}`,
   UNREADABLE: `If that stays so, ${LIST_AGAIN}`,
 } as const;
-
-/** The pause before each attempt to move the session to one server. */
-const MOVE_PAUSES_MS = [0, 50, 100, 200, 400];
-
-/** The last search of each client. Two at once would take the session from each other. */
-const searches = new WeakMap<Client, Promise<unknown>>();
 
 /** Returns false for a path of the client that leads to one of the servers' own znodes. */
 export function showsChanges(chroot: string | undefined, path: string): boolean {
@@ -112,80 +102,55 @@ export class ChangePages {
   }
 
   /**
-   * Returns the changes after a place. The page after `NOW` has only the present cursor.
+   * Returns the present cursor.
    *
-   * @throws ChangesError if no server has them.
+   * @throws ChangesError if the server can give none.
    */
-  async after(place: Cursor | 'NOW'): Promise<ChangesPage> {
-    for (;;) {
-      let page = await this.#askBesideSearches(place);
-      if (place !== 'NOW' && (page.refusal === 'TOO_OLD' || page.refusal === 'UNREADABLE'))
-        page = page.isSessionLocal ? { ...page, reason: `${page.reason}, and ${STAYS}` } : await this.#search(place, page);
-      if (page.refusal === undefined) return page;
-      const { refusal, reason } = page;
-      if (refusal !== 'NO_CURSOR') throw new ChangesError(refusal, this.path, `${reason}. ${STEPS[refusal]}`);
+  async now(): Promise<Cursor> {
+    for (let hasWritten = false; ; hasWritten = true) {
+      const page = await this.#ask('NOW');
+      if (page.refusal === undefined) return page.end;
+      // A txn of Apache's may only be left over from an earlier leader.
+      if (page.refusal === 'UNREADABLE' && hasWritten)
+        throw new ChangesError(page.refusal, this.path, `${page.reason}: let a server of Quorate lead`);
       await this.#makeTxn();
     }
   }
 
-  /** Asks again if the search of another loop may have led to a server that refuses. */
-  async #askBesideSearches(place: Cursor | 'NOW'): Promise<ChangesPage | PageRefusal> {
-    for (let awaited: Promise<unknown> | undefined; ;) {
-      try {
-        return await this.#ask(place);
-      } catch (error) {
-        const search = searches.get(this.#client);
-        if (!isRefusal(error) || search === undefined || search === awaited) throw error;
-        awaited = search;
-        await unlessAborted(search, this.options);
-      }
-    }
-  }
-
   /**
-   * Tries each server once, because one that took a snapshot from its leader has lost its log. A
-   * search that fails ends at the server where it began.
+   * Returns the changes after a cursor, from the client's own server.
+   *
+   * @throws ChangesError if that lacks them.
    */
-  #search(place: Cursor, refusal: PageRefusal): Promise<ChangesPage | PageRefusal> {
-    const earlier = searches.get(this.#client) ?? Promise.resolve();
-    const { machine } = this.#dispatch;
-    const search = async (): Promise<ChangesPage | PageRefusal> => {
-      await unlessAborted(earlier, this.options);
-      for (const server of machine.servers) {
-        const page = await this.#askAt(server, place);
-        if (page !== undefined) return page;
-      }
-      return refusal;
-    };
-    const searching = search();
-    searches.set(
-      this.#client,
-      Promise.allSettled([earlier, searching]).then(() => {}),
-    );
-    return searching;
+  async after(cursor: Cursor): Promise<ChangesPage> {
+    return this.#unlessRefused(await this.#ask(cursor));
   }
 
-  /** Returns the page of one server, if it has one. It refuses the session while it is behind. */
-  async #askAt(server: number, place: Cursor): Promise<ChangesPage | undefined> {
-    const { machine } = this.#dispatch;
-    for (const pauseMs of MOVE_PAUSES_MS) {
-      if (pauseMs > 0) await pause(this.#client.clock, pauseMs, this.options);
-      await this.#client.connected(this.options);
-      const hasOpened = await unlessAborted(new Promise<boolean>((resolve) => machine.moveTo(server, resolve)), this.options);
-      // During an upgrade, a server may lack the grant or the feature.
-      const page = await this.#ask(place).catch((error) => (isRefusal(error) ? undefined : Promise.reject(error)));
-      if (page !== undefined && page.refusal === undefined) return page;
-      if (!hasOpened || machine.servers.at(-1) === server) break;
+  /** Does what `after` does, but tries each other server too. Their logs may be longer. */
+  async afterFromAny(cursor: Cursor, detour: Detour): Promise<ChangesPage> {
+    const path = pagePath(this.#root, cursor);
+    if (detour.isTaken) {
+      const page = await detour.read(path);
+      if (page !== undefined) return page;
+      // The other server may have been ahead of this one.
+      await this.sync();
     }
-    return undefined;
+    const own = await this.#ask(cursor);
+    if (own.refusal !== 'TOO_OLD' && own.refusal !== 'UNREADABLE') return this.#unlessRefused(own);
+    return (await detour.search(this.#dispatch.machine.otherServers, path)) ?? this.#unlessRefused(own);
+  }
+
+  #unlessRefused(page: ChangesPage | PageRefusal): ChangesPage {
+    if (page.refusal === undefined) return page;
+    const code = page.refusal === 'NO_CURSOR' ? 'UNREADABLE' : page.refusal;
+    throw new ChangesError(code, this.path, `${page.reason}. ${STEPS[code]}`);
   }
 
   async #ask(place: Cursor | 'NOW'): Promise<ChangesPage | PageRefusal> {
     const request = { type: OpCode.getData, path: outerPath(this.#dispatch.chroot, pagePath(this.#root, place)), watch: false } as const;
     try {
-      const { data, stat } = await this.#withLeader(() => this.#dispatch.call(request, dataOrNull, this.options));
-      // A real znode hides a virtual one.
-      if (data !== null && stat.czxid === NO_ZXID) return decodePage(data);
+      const page = pageOf(await this.#withLeader(() => this.#dispatch.call(request, dataOrNull, this.options)));
+      if (page !== undefined) return page;
     } catch (error) {
       if (isZooKeeperError(error, 'NO_AUTH')) throw noGrant(this.#root);
       if (!isZooKeeperError(error, 'NO_NODE')) throw error;
@@ -215,10 +180,6 @@ export class ChangePages {
         await waitFor<unknown>(this.options.signal, (resolve) => this.#client.onState(resolve));
     }
   }
-}
-
-function isRefusal(error: unknown): boolean {
-  return error instanceof ChangesError || isZooKeeperError(error, 'NO_AUTH');
 }
 
 function noGrant(root: string): ZooKeeperError {

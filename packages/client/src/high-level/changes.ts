@@ -15,6 +15,7 @@ import { onAbort, throwIfAborted, waitFor } from '../waiting/aborts.js';
 import { leavableLoop } from '../waiting/loops.js';
 import { listSubtree } from './change-listing.js';
 import { type Change, ChangePages, showsChanges } from './change-pages.js';
+import { type Connect, Detour } from './detour.js';
 import { CACHE_NODES_MAX } from './subtree-cache.js';
 
 /** The time after which a loop reports that it has passed txns of other subtrees. */
@@ -43,8 +44,7 @@ export interface ChangesItem {
 
 /** @throws ZooKeeperError BAD_ARGUMENTS or TypeError at the call, if the arguments are wrong. */
 export function followChanges(
-  client: Client,
-  dispatch: Dispatch,
+  { client, dispatch, connect }: { readonly client: Client; readonly dispatch: Dispatch; readonly connect: Connect },
   path: string,
   options: ChangesOptions | undefined,
 ): AsyncIterable<ChangesItem> {
@@ -56,28 +56,30 @@ export function followChanges(
   checkWhole('nodesMax', nodesMax, 1, Number.MAX_SAFE_INTEGER);
   const start = after === 'NOW' ? after : typeof after === 'string' ? parseCursor(after) : undefined;
   checkOption(start !== undefined || after === undefined, 'after', "the cursor of an item, 'NOW' or undefined", after);
-  return leavableLoop(signal, (ending) => items(client, new ChangePages(client, dispatch, path, ending), start, nodesMax));
+  return leavableLoop(signal, (ending) =>
+    items(client, new ChangePages(client, dispatch, path, ending), new Detour(client, connect, ending), { start, nodesMax }),
+  );
 }
 
 async function* items(
   client: Client,
   pages: ChangePages,
-  start: Cursor | 'NOW' | undefined,
-  nodesMax: number,
+  detour: Detour,
+  { start, nodesMax }: { readonly start: Cursor | 'NOW' | undefined; readonly nodesMax: number },
 ): AsyncGenerator<ChangesItem, void> {
   const { clock } = client;
   const hints = new Hints(client, pages);
   await pages.sync();
   let cursor = start;
   if (cursor === undefined || cursor === 'NOW') {
-    const first = cursor === 'NOW' ? { cursor: (await pages.after('NOW')).end, changes: [] } : await listSubtree(client, pages, nodesMax);
+    const first = cursor === 'NOW' ? { cursor: await pages.now(), changes: [] } : await listSubtree(client, pages, nodesMax);
     cursor = first.cursor;
     yield { cursor: formatCursor(cursor), changes: first.changes, isListing: start === undefined };
   }
   try {
     for (let told = { zxid: cursor.zxid, atMs: clock.now() }; ;) {
       hints.clear();
-      const page = await pages.after(cursor);
+      const page = await pages.afterFromAny(cursor, detour);
       cursor = page.end;
       for (const item of page.items) {
         yield { cursor: formatCursor(item.cursor), changes: pages.changesOf(item), isListing: false };
@@ -94,6 +96,7 @@ async function* items(
     }
   } finally {
     hints.stop();
+    detour.stop();
   }
 }
 

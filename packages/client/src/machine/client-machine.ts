@@ -341,21 +341,12 @@ export class ClientMachine {
 
   // From one connection to the next
 
-  /** The servers that the client can try, by their indexes. The connected one comes last. */
-  get servers(): readonly number[] {
-    const { server, rotation } = this.#link;
-    return [...rotation.servers.filter((other) => other !== server), server];
-  }
-
-  /**
-   * Moves the session to a server, if that can be reached while the connected one still serves.
-   *
-   * @param done called with true when later calls wait for that server, which may still refuse the
-   * session. Called with false if no move is needed, or if it is given up.
-   */
-  moveTo(server: number, done: (hasOpened: boolean) => void): void {
-    if (!this.#link.isReady || this.#isEnding || server === this.#link.server) this.#clock.defer(() => done(false));
-    else this.#moves.move.start([server], this.#link.attemptMs, done);
+  /** The indexes of the servers other than the connected one. */
+  get otherServers(): readonly number[] {
+    const { server, rotation, serverCount } = this.#link;
+    // A host name that has resolved to several servers gives another at each attempt.
+    const unlisted = Array.from({ length: serverCount - rotation.size }, (_, more) => rotation.size + more);
+    return [...rotation.servers, ...unlisted].filter((other) => other !== server);
   }
 
   #onReady(response: ConnectResponse, handshakeAt: Moment): void {

@@ -19,7 +19,6 @@ export class ServerMove {
   readonly #clock: Clock;
   readonly #onChange: () => void;
   #attempt: Attempt | undefined;
-  #onSettled: ((hasOpened: boolean) => void) | undefined;
 
   /** @param onChange called when `isOpen` may have changed, except by `stop` and `take`. */
   constructor(connector: Connector, clock: Clock, onChange: () => void) {
@@ -33,14 +32,9 @@ export class ServerMove {
     return this.#attempt?.isOpen === true;
   }
 
-  /**
-   * Tries each target once, until a connection opens. Replaces any earlier move.
-   *
-   * @param onSettled called once, when the first attempt has opened its connection or has ended.
-   */
-  start([server, ...others]: readonly number[], attemptMs: number, onSettled?: (hasOpened: boolean) => void): void {
+  /** Tries each target once, until a connection opens. Replaces any earlier move. */
+  start([server, ...others]: readonly number[], attemptMs: number): void {
     this.stop();
-    this.#onSettled = onSettled;
     if (server !== undefined) this.#open(server, attemptMs, () => this.start(others, attemptMs));
     this.#onChange();
   }
@@ -50,13 +44,6 @@ export class ServerMove {
     this.#attempt = undefined;
     attempt?.timer.cancel();
     abort(attempt?.connection);
-    this.#settle();
-  }
-
-  #settle(): void {
-    const [onSettled, { isOpen }] = [this.#onSettled, this];
-    if (onSettled !== undefined) this.#clock.defer(() => onSettled(isOpen));
-    this.#onSettled = undefined;
   }
 
   /** Returns the open connection, which reports to `handler` from now on. */
@@ -72,9 +59,7 @@ export class ServerMove {
       onOpen: () => {
         attempt.timer.cancel();
         attempt.isOpen = true;
-        if (this.#attempt !== attempt) return;
-        this.#settle();
-        this.#onChange();
+        if (this.#attempt === attempt) this.#onChange();
       },
       onMessage: (message) => attempt.handler?.onMessage(message),
       onClose: (reason) => (this.#attempt === attempt ? onFailure() : attempt.handler?.onClose(reason)),

@@ -36,7 +36,7 @@ import type { ServerCounts } from '../monitoring/server-counts.js';
 import { type ConnectionInfo, Traffic } from '../monitoring/traffic.js';
 import { isAnswerTo, responseTo } from '../requests/answers.js';
 import { BackupReads } from '../requests/backup-reads.js';
-import { ChangeReads, type ChangeReadsOptions } from '../requests/change-reads.js';
+import { ChangeReads, type ChangeReadsOptions, readsChanges } from '../requests/change-reads.js';
 import { LongLists } from '../requests/long-lists.js';
 import { withMembers } from '../requests/members-znode.js';
 import type { MultiReadLimits } from '../requests/multi-read.js';
@@ -466,12 +466,12 @@ export class ClientFront {
       },
       sync: (pending) => this.#options.syncs.add(pending),
       answer: (pending, request) => {
+        if (readsChanges(request)) return this.#changes.answer(pending);
         const { host, watches, members, reports } = this.#options;
         const { tree, config } = host.database;
         const answer = answerLocally(tree, watches, pending, request, this.#options);
         if (answer.err === ErrorCode.NO_NODE)
           return (
-            this.#changes.answer(pending) ??
             (reports &&
               (readVirtual(tree, reports, this.#options, pending, request) ?? this.#backups.answer(host.database, pending, request))) ??
             answer

@@ -8,6 +8,7 @@
  */
 import type { Clock, Timer } from '@quorate/ports';
 import {
+  assert,
   CHANGES_PATH,
   type ChangesPage,
   ErrorCode,
@@ -49,19 +50,14 @@ export interface ChangeReadsOptions {
   readonly onFailure: (error: Error) => void;
 }
 
-/** The part of a `ConnectedSession` that a reading needs. */
-interface Reader {
-  readonly timeOut: number;
-  readonly scope: string;
-}
-
 interface Reading {
   readonly pending: PendingRequest;
-  readonly isSessionLocal: boolean;
   /** Undefined for `NOW`. */
   readonly scan: ChangeScan | undefined;
   /** The time for which it may still wait for the store. */
   leftMs: number;
+  /** True if the store has answered another reading in time, while this one waited. */
+  hasSeenAnswer: boolean;
   /** The store's answer, until it is scanned. */
   stored: HistoryRead | undefined;
 }
@@ -85,20 +81,22 @@ export class ChangeReads {
   }
 
   /** Begins to make the page at a path. The port's `synced` is called once `answer` has it. */
-  begin(pending: PendingRequest, path: string, { timeOut, scope }: Reader): void {
+  begin(pending: PendingRequest, path: string, sessionTimeoutMs: number): void {
     const wanted = parsePagePath(path);
     if (wanted === undefined) return this.#end(pending, { err: ErrorCode.BAD_ARGUMENTS, response: undefined });
     const { root, after } = wanted;
     if (!mayReadChanges(this.#options.changeReaders?.() ?? {}, root, pending.authIds))
       return this.#end(pending, { err: ErrorCode.NO_AUTH, response: undefined });
     const scan = after === 'NOW' ? undefined : new ChangeScan(root, after);
-    const leftMs = Math.min(STORE_WAIT_MS_MAX, timeOut / 6);
-    this.#schedule({ pending, isSessionLocal: scope !== 'ENSEMBLE', scan, leftMs, stored: undefined });
+    const leftMs = Math.min(STORE_WAIT_MS_MAX, sessionTimeoutMs / 6);
+    this.#schedule({ pending, scan, leftMs, hasSeenAnswer: false, stored: undefined });
   }
 
-  /** Returns the answer to a request that was begun here; undefined for any other. */
-  answer(pending: PendingRequest): LocalAnswer | undefined {
-    return this.#answers.get(pending);
+  /** Returns the answer to a request that was begun here. No real znode can hide it. */
+  answer(pending: PendingRequest): LocalAnswer {
+    const answer = this.#answers.get(pending);
+    assert(answer !== undefined, 'a page is made before it is sent');
+    return answer;
   }
 
   stop(): void {
@@ -149,7 +147,10 @@ export class ChangeReads {
     this.#options.deliveredLog().fromStore(reading.scan.after, SCAN_BYTES, (read) => {
       this.#isStoreBusy = false;
       reading.stored = read;
-      if (this.#awaitingStore.delete(reading)) this.#schedule(reading);
+      if (this.#awaitingStore.delete(reading)) {
+        for (const other of this.#awaitingStore) other.hasSeenAnswer = true;
+        this.#schedule(reading);
+      }
       this.#options.clock.defer(() => this.#readStore());
     });
   }
@@ -160,17 +161,17 @@ export class ChangeReads {
       reading.leftMs -= STORE_STEP_MS;
       if (reading.leftMs >= 0) continue;
       this.#awaitingStore.delete(reading);
-      this.#guarded(() => this.#endWith(reading, () => unreadable('its store has not answered in time')));
+      // Behind many others, a client only has to ask again.
+      const page = reading.hasSeenAnswer ? reading.scan?.emptyPage : unreadable('its store has not answered in time');
+      this.#guarded(() => this.#endWith(reading, () => page));
     }
   };
 
   /** Answers with a page, or gives the reading another turn if `makePage` has none yet. */
   #endWith(reading: Reading, makePage: () => ChangesPage | PageRefusal | undefined): void {
     const page = orUnreadable(makePage);
-    if (page === undefined) return this.#schedule(reading);
-    const { pending, isSessionLocal } = reading;
-    const bytes = encodePage(page.refusal === undefined ? page : { ...page, isSessionLocal });
-    this.#end(pending, virtualData(bytes, this.#options.host.database.tree));
+    if (page === undefined) this.#schedule(reading);
+    else this.#end(reading.pending, virtualData(encodePage(page), this.#options.host.database.tree));
   }
 
   #end(pending: PendingRequest, answer: LocalAnswer): void {

@@ -1,4 +1,4 @@
-/** A function whose result is only awaited may resolve with anything. The compiler checks this. */
+/** A function whose result is only awaited may resolve with an object. The compiler checks this. */
 import { expectTypeOf, test } from 'vitest';
 import type { ConnectionSuiteWorld, Program, Scenario, SuiteOptions, TransportSuiteWorld } from '../src/index.js';
 
@@ -8,4 +8,10 @@ test('a world or a scenario may return the promise of Promise.all', () => {
   all.toExtend<TransportSuiteWorld['breakMedium'] & TransportSuiteWorld['mendMedium'] & TransportSuiteWorld['ready']>();
   all.toExtend<ConnectionSuiteWorld['stop'] & ConnectionSuiteWorld['startAgain']>();
   all.toExtend<SuiteOptions<object>['onFailure'] & Scenario['play'] & Program>();
+});
+
+test('or a new promise whose resolve gets no argument, which unknown as a result would refuse', () => {
+  const close: TransportSuiteWorld['close'] = () => new Promise((resolve) => resolve());
+  const program: Program = () => new Promise((resolve) => resolve());
+  expectTypeOf([close, program]).toBeArray();
 });

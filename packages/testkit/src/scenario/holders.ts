@@ -35,7 +35,7 @@ interface TrackedHolding {
 export interface KeepOptions {
   readonly kind?: string;
   readonly forMs: number;
-  readonly release?: () => Promise<unknown>;
+  readonly release?: () => Promise<void | object>;
 }
 
 export class Holders {

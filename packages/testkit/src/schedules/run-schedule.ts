@@ -21,7 +21,7 @@ export interface FaultOptions {
    * Starts the programs with `stage.spawn`, and resolves when they have returned. It is called once
    * for each run, so it must create its own state. If absent, two programs write and verify znodes.
    */
-  readonly play?: ((stage: Stage) => Promise<unknown>) | undefined;
+  readonly play?: ((stage: Stage) => Promise<void | object>) | undefined;
   /** The transport between the servers; the simulator's own if absent. */
   readonly transport?: TransportFactory | undefined;
   /** The number of servers, 1 to 9; 3 if absent. */

@@ -25,7 +25,7 @@ export interface SuiteOptions<World> extends TrialOptions {
    */
   readonly runs?: number;
   /** Receives the error before a test fails with it, for example to save its `picture`. */
-  readonly onFailure?: (error: ContractError) => unknown;
+  readonly onFailure?: (error: ContractError) => void | Promise<void | object>;
 }
 
 export const SUITE_OPTION_NAMES: OptionNames<SuiteOptions<SuiteWorld>> = {

@@ -10,11 +10,11 @@ import { runMicrotasks } from './waiting.js';
 /** A world that does its own waiting and cleaning up. */
 export interface ContractWorld {
   /** Lets time pass until `holds` returns true. Throws if it never does. */
-  until(holds: () => boolean): Promise<unknown>;
+  until(holds: () => boolean): Promise<void | object>;
   /** Waits until everything in flight has arrived. */
-  settle(): Promise<unknown>;
+  settle(): Promise<void | object>;
   /** Releases the world's resources at the end of a run. A promise is awaited. */
-  close(): unknown;
+  close(): void | Promise<void | object>;
 }
 
 /** The optional members of any world. Without them, the suite waits in real time. */

@@ -6,7 +6,7 @@ export interface ConnectionSuiteWorld extends SuiteWorld {
   /** The connector under test, with this server as its only one. */
   readonly connector: Connector;
   /** Stops the server, which ends every connection. */
-  stop(): unknown;
+  stop(): void | Promise<void | object>;
   /** Starts the stopped server with its data. If absent, no test restarts the server. */
-  startAgain?(): unknown;
+  startAgain?(): void | Promise<void | object>;
 }

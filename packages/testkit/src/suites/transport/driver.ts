@@ -23,7 +23,7 @@ export interface TransportSource {
    * subscription. It is also called after `mendMedium`. If absent, a transport is ready at once,
    * or with `multiplexed` when the medium's `listen` has finished.
    */
-  ready?(sid: Sid, transport: Transport): unknown;
+  ready?(sid: Sid, transport: Transport): void | Promise<void | object>;
   /** True to test `Notification.configs`, which only reconfiguration needs; false if absent. */
   readonly reconfigures?: boolean;
 }

@@ -14,11 +14,11 @@ export interface TransportSuiteWorld extends SuiteWorld, TransportSource {
    *
    * @param how one of `breaks`. Only `checkTransport` passes it.
    */
-  breakMedium?(how?: string): unknown;
+  breakMedium?(how?: string): void | Promise<void | object>;
   /** The ways in which the medium can break. One may follow another without a repair. */
   readonly breaks?: readonly string[];
   /** Repairs the medium. Required with `breakMedium`. */
-  mendMedium?(): unknown;
+  mendMedium?(): void | Promise<void | object>;
   /**
    * The bytes that may be in flight without the transport's knowledge, such as in the kernel's
    * socket buffers. If absent, 0 in virtual time and 16 MiB in real time.

@@ -21,10 +21,10 @@ export const MUTANTS: readonly Mutant[] = [
     'repeat',
     'a loop asks for the same page again if it has changed its server meanwhile',
     LOOP,
-    '      const page = await pages.afterFromAny(cursor, detour);\n      cursor = page.end;',
+    '      const page = await pages.after(cursor);\n      cursor = page.end;',
     `      let hasMoved = false;
       const ignore = client.onState(() => void (hasMoved = true));
-      const page = await pages.afterFromAny(cursor, detour).finally(ignore);
+      const page = await pages.after(cursor).finally(ignore);
       if (!hasMoved) cursor = page.end;`,
   ),
   mutant(

@@ -19,7 +19,7 @@ import type { Client } from '../client.js';
 import { addChroot, outerPath, removeChroot } from '../connection/chroot.js';
 import type { Dispatch } from '../machine/dispatch.js';
 import { waitFor } from '../waiting/aborts.js';
-import { type Detour, pageOf } from './detour.js';
+import { type Connect, Detour, pageOf } from './detour.js';
 
 /** One change of a znode. `version` is that of its Stat after the change. */
 export type Change =
@@ -58,6 +58,13 @@ export function showsChanges(chroot: string | undefined, path: string): boolean 
   return hasHistory(chroot ?? path);
 }
 
+/** The client of a loop. */
+export interface Reader {
+  readonly client: Client;
+  readonly dispatch: Dispatch;
+  readonly connect: Connect;
+}
+
 export class ChangePages {
   /** The subtree's path, as the client sees it. */
   readonly path: string;
@@ -67,12 +74,16 @@ export class ChangePages {
   readonly #dispatch: Dispatch;
   /** The subtree's path on the servers. */
   readonly #root: string;
+  readonly #detour: Detour;
+  /** True if the last page has come from another server. */
+  #isAway = false;
 
-  constructor(client: Client, dispatch: Dispatch, path: string, signal: AbortSignal) {
+  constructor({ client, dispatch, connect }: Reader, path: string, signal: AbortSignal) {
     this.path = path;
     this.options = { signal, retry: WHILE_IT_LIVES };
     this.#client = client;
     this.#dispatch = dispatch;
+    this.#detour = new Detour(client, connect, signal);
     this.#root = dispatch.chroot === undefined ? path : addChroot(dispatch.chroot, path);
   }
 
@@ -118,32 +129,36 @@ export class ChangePages {
   }
 
   /**
-   * Returns the changes after a cursor, from the client's own server.
+   * Returns the changes after a cursor. If the client's own server lacks them, it tries each other.
    *
-   * @throws ChangesError if that lacks them.
+   * @throws ChangesError if no server has them.
    */
   async after(cursor: Cursor): Promise<ChangesPage> {
-    return this.#unlessRefused(await this.#ask(cursor));
-  }
-
-  /** Does what `after` does, but tries each other server too. Their logs may be longer. */
-  async afterFromAny(cursor: Cursor, detour: Detour): Promise<ChangesPage> {
     const path = pagePath(this.#root, cursor);
-    if (detour.isTaken) {
-      const page = await detour.read(path);
-      if (page !== undefined) return page;
-      // The other server may have been ahead of this one.
-      await this.sync();
+    if (this.#isAway) {
+      const further = await this.#detour.read(path);
+      if (further !== undefined) return further;
+      await this.endDetour();
     }
-    const own = await this.#ask(cursor);
-    if (own.refusal !== 'TOO_OLD' && own.refusal !== 'UNREADABLE') return this.#unlessRefused(own);
-    return (await detour.search(this.#dispatch.machine.otherServers, path)) ?? this.#unlessRefused(own);
-  }
-
-  #unlessRefused(page: ChangesPage | PageRefusal): ChangesPage {
+    const page = await this.#ask(cursor);
     if (page.refusal === undefined) return page;
     const code = page.refusal === 'NO_CURSOR' ? 'UNREADABLE' : page.refusal;
-    throw new ChangesError(code, this.path, `${page.reason}. ${STEPS[code]}`);
+    const found = code === 'OTHER_HISTORY' ? undefined : await this.#detour.search(this.#dispatch.machine.otherServers, path);
+    if (found === undefined) throw new ChangesError(code, this.path, `${page.reason}. ${STEPS[code]}`);
+    this.#isAway = true;
+    return found;
+  }
+
+  /** Goes back to the client's own server, and waits until that has all that the other has shown. */
+  async endDetour(): Promise<void> {
+    if (!this.#isAway) return;
+    this.#isAway = false;
+    this.#detour.stop();
+    await this.sync();
+  }
+
+  close(): void {
+    this.#detour.stop();
   }
 
   async #ask(place: Cursor | 'NOW'): Promise<ChangesPage | PageRefusal> {

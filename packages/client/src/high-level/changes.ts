@@ -9,13 +9,11 @@ import { type Cursor, checkOption, checkWhole, formatCursor, parseCursor, ZooKee
 import { type CallOptions, checkPath, signalOf, takes } from '../calls/arguments.js';
 import type { Client } from '../client.js';
 import { isConnected } from '../connection/client-state.js';
-import type { Dispatch } from '../machine/dispatch.js';
 import type { PersistentWatch } from '../persistent-watches/persistent-watch.js';
 import { onAbort, throwIfAborted, waitFor } from '../waiting/aborts.js';
 import { leavableLoop } from '../waiting/loops.js';
 import { listSubtree } from './change-listing.js';
-import { type Change, ChangePages, showsChanges } from './change-pages.js';
-import { type Connect, Detour } from './detour.js';
+import { type Change, ChangePages, type Reader, showsChanges } from './change-pages.js';
 import { CACHE_NODES_MAX } from './subtree-cache.js';
 
 /** The time after which a loop reports that it has passed txns of other subtrees. */
@@ -43,43 +41,37 @@ export interface ChangesItem {
 }
 
 /** @throws ZooKeeperError BAD_ARGUMENTS or TypeError at the call, if the arguments are wrong. */
-export function followChanges(
-  { client, dispatch, connect }: { readonly client: Client; readonly dispatch: Dispatch; readonly connect: Connect },
-  path: string,
-  options: ChangesOptions | undefined,
-): AsyncIterable<ChangesItem> {
+export function followChanges(reader: Reader, path: string, options: ChangesOptions | undefined): AsyncIterable<ChangesItem> {
   checkPath(path);
-  if (!showsChanges(dispatch.chroot, path))
+  if (!showsChanges(reader.dispatch.chroot, path))
     throw new ZooKeeperError('BAD_ARGUMENTS', `changes ${path}: the znodes in /zookeeper have no history`, { path, operation: 'changes' });
   const signal = signalOf(options, takes('changes', 'after', 'nodesMax'));
   const { after, nodesMax = CACHE_NODES_MAX } = options ?? {};
   checkWhole('nodesMax', nodesMax, 1, Number.MAX_SAFE_INTEGER);
   const start = after === 'NOW' ? after : typeof after === 'string' ? parseCursor(after) : undefined;
   checkOption(start !== undefined || after === undefined, 'after', "the cursor of an item, 'NOW' or undefined", after);
-  return leavableLoop(signal, (ending) =>
-    items(client, new ChangePages(client, dispatch, path, ending), new Detour(client, connect, ending), { start, nodesMax }),
-  );
+  return leavableLoop(signal, (ending) => items(reader.client, new ChangePages(reader, path, ending), start, nodesMax));
 }
 
 async function* items(
   client: Client,
   pages: ChangePages,
-  detour: Detour,
-  { start, nodesMax }: { readonly start: Cursor | 'NOW' | undefined; readonly nodesMax: number },
+  start: Cursor | 'NOW' | undefined,
+  nodesMax: number,
 ): AsyncGenerator<ChangesItem, void> {
   const { clock } = client;
   const hints = new Hints(client, pages);
-  await pages.sync();
-  let cursor = start;
-  if (cursor === undefined || cursor === 'NOW') {
-    const first = cursor === 'NOW' ? { cursor: await pages.now(), changes: [] } : await listSubtree(client, pages, nodesMax);
-    cursor = first.cursor;
-    yield { cursor: formatCursor(cursor), changes: first.changes, isListing: start === undefined };
-  }
   try {
+    await pages.sync();
+    let cursor = start;
+    if (cursor === undefined || cursor === 'NOW') {
+      const first = cursor === 'NOW' ? { cursor: await pages.now(), changes: [] } : await listSubtree(client, pages, nodesMax);
+      cursor = first.cursor;
+      yield { cursor: formatCursor(cursor), changes: first.changes, isListing: start === undefined };
+    }
     for (let told = { zxid: cursor.zxid, atMs: clock.now() }; ;) {
       hints.clear();
-      const page = await pages.afterFromAny(cursor, detour);
+      const page = await pages.after(cursor);
       cursor = page.end;
       for (const item of page.items) {
         yield { cursor: formatCursor(item.cursor), changes: pages.changesOf(item), isListing: false };
@@ -96,7 +88,7 @@ async function* items(
     }
   } finally {
     hints.stop();
-    detour.stop();
+    pages.close();
   }
 }
 

@@ -25,7 +25,6 @@ export class Detour {
   readonly #signal: AbortSignal;
   /** Ends the present session. */
   #end = new AbortController();
-  /** Defined from a page of another server until `read` has returned undefined. */
   #client: Client | undefined;
 
   /** @param signal the signal of the loop. */
@@ -33,10 +32,6 @@ export class Detour {
     this.#owner = owner;
     this.#connect = connect;
     this.#signal = signal;
-  }
-
-  get isTaken(): boolean {
-    return this.#client !== undefined;
   }
 
   /** Returns a page from the first of these servers that has it. */
@@ -61,12 +56,12 @@ export class Detour {
     throwIfAborted(this.#signal);
     const found = page?.refusal === undefined ? page : undefined;
     if (found?.hasMore !== true) this.stop();
-    if (found === undefined) this.#client = undefined;
     return found;
   }
 
   stop(): void {
     this.#end.abort();
+    this.#client = undefined;
   }
 
   async #open(server: number): Promise<Client> {

@@ -128,7 +128,7 @@ export class Site {
     return Math.max(this.#stalledUntilMs, ...this.#misreadUntilMs.values()) >= sinceMs;
   }
 
-  /** Returns the servers that a client could open a session at and read from, ever since that time. */
+  /** Returns the servers that a client could connect to and read from, ever since that time. */
   soundServers(sinceMs: number): Sid[] {
     // A session needs a commit, which a partition or a stalled store can hold up.
     if (Math.max(this.#cutUntilMs, this.#stalledUntilMs) >= sinceMs) return [];

@@ -33,6 +33,7 @@ const calls: Record<string, () => unknown> = {
   checkWatches: () => client.checkWatches('/a', misspelt),
   multi: () => client.multi([], misspelt),
   transaction: () => client.transaction().commit(misspelt),
+  changes: () => client.changes('/a', misspelt),
   watchData: () => client.watchData('/a', misspelt),
   watchChildren: () => client.watchChildren('/a', misspelt),
   watchExists: () => client.watchExists('/a', misspelt),

@@ -149,7 +149,7 @@ export class ChangePages {
     return found;
   }
 
-  /** Goes back to the client's own server, and waits until that has all that the other has shown. */
+  /** Goes back to the client's own server, and waits until it has what the other has shown. */
   async endDetour(): Promise<void> {
     if (!this.#isAway) return;
     this.#isAway = false;

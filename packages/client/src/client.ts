@@ -54,6 +54,7 @@ import { CLIENT_OPTION_NAMES, type ClientOptions, connectTimeoutOf } from './cli
 import { configPath } from './connection/chroot.js';
 import { notConnectedError, withCallersLine } from './connection/failure-reasons.js';
 import { type ChangesItem, type ChangesOptions, followChanges } from './high-level/changes.js';
+import { Detour } from './high-level/detour.js';
 import { follow, followedChildren, followedData, followedStat } from './high-level/follow.js';
 import { type Created, ProtectedCreate } from './high-level/protected-create.js';
 import { ProtectedSearch } from './high-level/protected-search.js';
@@ -94,6 +95,7 @@ import { withDeadline } from './waiting/timers.js';
 export class Client extends SessionHolder {
   readonly #protectedSearch = new ProtectedSearch(this);
   readonly #rivals = new Rivals(this);
+  readonly #detour = new Detour(this, Client.connect);
 
   /**
    * Makes a client and waits until it is connected. If that takes longer than `connectTimeoutMs`,
@@ -402,7 +404,7 @@ export class Client extends SessionHolder {
    * for await (const item of client.changes('/orders', { after: saved })) await save(item);
    */
   changes(path: string, options?: ChangesOptions): AsyncIterable<ChangesItem> {
-    return followChanges({ client: this, dispatch: this.dispatch, connect: Client.connect }, path, options);
+    return followChanges({ client: this, dispatch: this.dispatch, detour: this.#detour }, path, options);
   }
 
   /**

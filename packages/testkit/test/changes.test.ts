@@ -567,17 +567,54 @@ describe('the stored log', () => {
     expect(await follow(reader, '/n', { after }).take(1)).toEqual(counted('/n', 1, 1));
   });
 
-  test.each(['is left', 'is aborted', 'loses its client'])('is no longer read at another server if the loop %s', async (way) => {
-    const { connect, follow, after, clock, connectionCount } = await withOneKeeper();
-    const [reader, controller] = [await connect({ server: 1 }), new AbortController()];
-    const { loop, next } = follow(reader, '/n', { after, signal: controller.signal });
-    await next();
-    expect(connectionCount()[2]).toBe(1);
-    if (way === 'is left') await loop.return?.();
-    else if (way === 'is aborted') controller.abort();
-    else await reader.close();
+  test('is read for many loops of a client over one connection at a time, which none of them keeps', async () => {
+    const { connectThrough, follow, after, clock, connectionCount } = await withOneKeeper();
+    let most = 0;
+    const reader = await connectThrough((message) => {
+      most = Math.max(most, connectionCount()[2] ?? 0);
+      return message;
+    });
+    const firsts = await clock.settle(Promise.all(Array.from({ length: 20 }, () => follow(reader, '/n', { after }).loop.next())));
+    expect(firsts.map(({ value }) => textOf(value.changes))).toEqual(Array(20).fill('CHANGED /n=1@1'));
+    expect([most, connectionCount()[2]]).toEqual([1, 0]);
+  });
+
+  test.each([0, 1, 2])('is found behind one name for all servers, whose round is at %i', async (turn) => {
+    const { ensemble, follow, after, clock } = await withOneKeeper();
+    const inner = ensemble.connector();
+    const addresses = [0, ...[2, 0, 1, 1, 0, 2].slice(turn), 2];
+    let servers = 1;
+    const connector = {
+      get servers() {
+        return servers;
+      },
+      connect: (_: number, handler: Parameters<typeof inner.connect>[1]) => {
+        servers = 3;
+        return inner.connect(addresses.shift() ?? 0, handler);
+      },
+    };
+    const reader = await clock.settle(Client.connect({ connector, clock, logger: QUIET }));
+    expect(await follow(reader, '/n', { after }).take(1)).toEqual(counted('/n', 1, 1));
+    await reader.close();
+  });
+
+  test.each([
+    ['is aborted', 'enough'],
+    ['loses its client', expect.objectContaining({ code: 'SESSION_EXPIRED' })],
+  ])('is sought no longer if the loop %s', async (way, reason) => {
+    const { connectThrough, follow, after, clock, connectionCount } = await withOneKeeper();
+    const reader = await connectThrough((message, sid) => (sid === 1 || message.kind === 'connect' ? message : undefined));
+    const controller = new AbortController();
+    const failing = follow(reader, '/n', { after, signal: controller.signal })
+      .loop.next()
+      .catch((error) => error);
     await clock.advance(100);
-    expect(connectionCount()[2]).toBe(0);
+    const beganMs = clock.now();
+    if (way === 'is aborted') controller.abort('enough');
+    else await reader.close();
+    expect([await clock.settle(failing), clock.now()]).toEqual([reason, beganMs]);
+    await clock.advance(1);
+    expect(connectionCount().slice(1)).toEqual([0, 0]);
   });
 
   test('that fails stops no server, and is read at another', async () => {
@@ -641,7 +678,7 @@ describe('the stored log', () => {
   });
 
   test.each([
-    [400, 'TOO_OLD'],
+    [900, 'TOO_OLD'],
     [1_500, 'UNREADABLE'],
   ])('whose reads take %i ms gives each of many readers %s', async (readMs, code) => {
     const { connect, follow, after, store, clock } = await withOwnStore();

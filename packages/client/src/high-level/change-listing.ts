@@ -47,10 +47,7 @@ async function listSince(start: Cursor, client: Client, pages: ChangePages, node
     for (const item of items) for (const change of pages.changesOf(item)) apply(nodes, change);
     checkCount(nodes.size);
     cursor = end;
-    if (hasMore && cursor.zxid < walkedUntil) continue;
-    // An answer on the own connection shows that no restore has come before another server's pages.
-    await pages.endDetour();
-    return { cursor, changes: [...nodes.values()] };
+    if (!hasMore || cursor.zxid >= walkedUntil) return { cursor, changes: [...nodes.values()] };
   }
 }
 

@@ -19,7 +19,7 @@ import type { Client } from '../client.js';
 import { addChroot, outerPath, removeChroot } from '../connection/chroot.js';
 import type { Dispatch } from '../machine/dispatch.js';
 import { waitFor } from '../waiting/aborts.js';
-import { type Connect, Detour, pageOf } from './detour.js';
+import { type Detour, pageOf } from './detour.js';
 
 /** One change of a znode. `version` is that of its Stat after the change. */
 export type Change =
@@ -48,7 +48,7 @@ export class ChangesError extends Error {
 const LIST_AGAIN = 'begin again without the option after, and replace your copy by the listing';
 
 const STEPS = {
-  TOO_OLD: `The server was restored, or has got a snapshot from its leader, or needs a higher historyBytesMin. For now, ${LIST_AGAIN}`,
+  TOO_OLD: `No other server has answered with the page. A server loses its log by a restore, by a snapshot from its leader, or beyond historyBytesMin. If all are up, ${LIST_AGAIN}`,
   OTHER_HISTORY: `They were restored or replaced: ${LIST_AGAIN}`,
   UNREADABLE: `If that stays so, ${LIST_AGAIN}`,
 } as const;
@@ -62,7 +62,7 @@ export function showsChanges(chroot: string | undefined, path: string): boolean 
 export interface Reader {
   readonly client: Client;
   readonly dispatch: Dispatch;
-  readonly connect: Connect;
+  readonly detour: Detour;
 }
 
 export class ChangePages {
@@ -75,15 +75,15 @@ export class ChangePages {
   /** The subtree's path on the servers. */
   readonly #root: string;
   readonly #detour: Detour;
-  /** True if the last page has come from another server. */
+  /** True if the last page has come from another server, which has more. */
   #isAway = false;
 
-  constructor({ client, dispatch, connect }: Reader, path: string, signal: AbortSignal) {
+  constructor({ client, dispatch, detour }: Reader, path: string, signal: AbortSignal) {
     this.path = path;
     this.options = { signal, retry: WHILE_IT_LIVES };
     this.#client = client;
     this.#dispatch = dispatch;
-    this.#detour = new Detour(client, connect, signal);
+    this.#detour = detour;
     this.#root = dispatch.chroot === undefined ? path : addChroot(dispatch.chroot, path);
   }
 
@@ -134,31 +134,23 @@ export class ChangePages {
    * @throws ChangesError if no server has them.
    */
   async after(cursor: Cursor): Promise<ChangesPage> {
-    const path = pagePath(this.#root, cursor);
-    if (this.#isAway) {
-      const further = await this.#detour.read(path);
-      if (further !== undefined) return further;
-      await this.endDetour();
-    }
+    const further = this.#isAway ? await this.#askOthers(cursor) : undefined;
+    if (further !== undefined) return further;
     const page = await this.#ask(cursor);
     if (page.refusal === undefined) return page;
     const code = page.refusal === 'NO_CURSOR' ? 'UNREADABLE' : page.refusal;
-    const found = code === 'OTHER_HISTORY' ? undefined : await this.#detour.search(this.#dispatch.machine.otherServers, path);
+    const found = code === 'OTHER_HISTORY' ? undefined : await this.#askOthers(cursor);
     if (found === undefined) throw new ChangesError(code, this.path, `${page.reason}. ${STEPS[code]}`);
-    this.#isAway = true;
     return found;
   }
 
-  /** Goes back to the client's own server, and waits until it has what the other has shown. */
-  async endDetour(): Promise<void> {
-    if (!this.#isAway) return;
-    this.#isAway = false;
-    this.#detour.stop();
+  async #askOthers(cursor: Cursor): Promise<ChangesPage | undefined> {
+    const page = await this.#detour.search(this.#dispatch.machine.otherServers, pagePath(this.#root, cursor), this.options.signal);
+    this.#isAway = page?.hasMore === true;
+    // The other server may be ahead of the client's own. This also fails if the client has ended,
+    // and ends its connection if a restore has come meanwhile.
     await this.sync();
-  }
-
-  close(): void {
-    this.#detour.stop();
+    return page;
   }
 
   async #ask(place: Cursor | 'NOW'): Promise<ChangesPage | PageRefusal> {

@@ -88,7 +88,6 @@ async function* items(
     }
   } finally {
     hints.stop();
-    pages.close();
   }
 }
 

@@ -1,8 +1,9 @@
 /**
- * A second session, by which a loop reads pages of changes that its own server lacks.
+ * Reads a page of changes that the client's own server lacks, by a short second session.
  *
  * Moving the client's own session would hold up its other calls, and could cost its locks if the
- * other server is frozen. This session has one connection, and ends with it.
+ * other server is frozen. The loops of a client take turns, because a server limits the connections
+ * from one address.
  */
 import { type ChangesPage, decodePage, NO_ZXID, type PageRefusal, type Stat } from '@quorate/protocol/internal';
 import type { CallOptions } from '../calls/arguments.js';
@@ -10,9 +11,9 @@ import type { Client } from '../client.js';
 import type { ClientOptions } from '../client-options.js';
 import type { Connector } from '../connection/connection.js';
 import { onEnd } from '../next-client.js';
-import { forwardAbort, onAbort, throwIfAborted } from '../waiting/aborts.js';
+import { forwardAbort, throwIfAborted, unlessAborted } from '../waiting/aborts.js';
 
-export type Connect = (options: ClientOptions & CallOptions) => Promise<Client>;
+type Connect = (options: ClientOptions & CallOptions) => Promise<Client>;
 
 /** Returns the page in an answer; undefined for a real znode, which an older server may have. */
 export function pageOf({ data, stat }: { data: Uint8Array | null; stat: Stat }): ChangesPage | PageRefusal | undefined {
@@ -22,66 +23,58 @@ export function pageOf({ data, stat }: { data: Uint8Array | null; stat: Stat }):
 export class Detour {
   readonly #owner: Client;
   readonly #connect: Connect;
-  readonly #signal: AbortSignal;
-  /** Ends the present session. */
-  #end = new AbortController();
-  #client: Client | undefined;
+  /** Settles when every search so far has ended. */
+  #searches: Promise<unknown> = Promise.resolve();
+  /** The server that has had the last page. */
+  #keeper: number | undefined;
 
-  /** @param signal the signal of the loop. */
-  constructor(owner: Client, connect: Connect, signal: AbortSignal) {
+  constructor(owner: Client, connect: Connect) {
     this.#owner = owner;
     this.#connect = connect;
-    this.#signal = signal;
-  }
-
-  /** Returns a page from the first of these servers that has it. */
-  async search(servers: readonly number[], path: string): Promise<ChangesPage | undefined> {
-    for (const server of servers) {
-      this.#client = await this.#open(server).catch(() => undefined);
-      const page = await this.read(path);
-      if (page !== undefined) return page;
-    }
-    return undefined;
   }
 
   /**
-   * Returns a page from the same server. Returns undefined after its last page, or after any
-   * failure: during an upgrade, that server may also lack the grant or the feature.
+   * Returns the page from the first of these servers that has it.
    *
-   * @throws the reason of the loop's signal.
+   * @throws the signal's reason.
    */
-  async read(path: string): Promise<ChangesPage | undefined> {
-    const { signal } = this.#end;
-    const page = await this.#client?.getDataOrNull(path, { signal }).then(pageOf, () => undefined);
-    throwIfAborted(this.#signal);
-    const found = page?.refusal === undefined ? page : undefined;
-    if (found?.hasMore !== true) this.stop();
-    return found;
+  search(servers: readonly number[], path: string, signal: AbortSignal): Promise<ChangesPage | undefined> {
+    const search = this.#searches.then(async () => {
+      for (const server of servers.toSorted((a, b) => Number(b === this.#keeper) - Number(a === this.#keeper))) {
+        throwIfAborted(signal);
+        // During an upgrade, a server may also lack the grant or the feature.
+        const page = await this.#read(server, path, signal).catch(() => undefined);
+        if (page === undefined || page.refusal !== undefined) continue;
+        this.#keeper = server;
+        return page;
+      }
+      return undefined;
+    });
+    this.#searches = search.then(nothing, nothing);
+    return unlessAborted(search, { signal });
   }
 
-  stop(): void {
-    this.#end.abort();
-    this.#client = undefined;
-  }
-
-  async #open(server: number): Promise<Client> {
+  /** Gives a server half of the session timeout, and a single connection. */
+  async #read(server: number, path: string, loopSignal: AbortSignal): Promise<ChangesPage | PageRefusal | undefined> {
     const { connector, credentials, clock, random } = this.#owner.blueprint;
     const { sessionTimeoutMs } = this.#owner;
     const end = new AbortController();
     const { signal } = end;
-    this.#end = end;
-    // The caller of the loop may never ask for another item.
-    const ignores = [forwardAbort(end, this.#signal), onEnd(this.#owner, () => end.abort())];
-    onAbort(signal, () => {
+    const giveUp = (): void => end.abort();
+    const timer = clock.setTimer(sessionTimeoutMs / 2, giveUp);
+    const ignores = [forwardAbort(end, loopSignal), onEnd(this.#owner, giveUp)];
+    let client: Client | undefined;
+    try {
+      const single = singleUse(connector, server, () => clock.defer(giveUp));
+      client = await this.#connect({ connector: single, clock, random, sessionTimeoutMs, retry: false, signal });
+      for (const { scheme, auth } of credentials) await client.addAuth(scheme, auth, { signal });
+      await client.sync('/', { signal });
+      return pageOf(await client.getDataOrNull(path, { signal }));
+    } finally {
+      await client?.close({ signal }).catch(nothing);
+      timer.cancel();
       for (const ignore of ignores) ignore();
-    });
-    const single = singleUse(connector, server, () => clock.defer(() => end.abort()));
-    const times = { sessionTimeoutMs, connectTimeoutMs: Math.ceil(sessionTimeoutMs / 3) };
-    const client = await this.#connect({ connector: single, clock, random, ...times, retry: false, signal });
-    onAbort(signal, () => void client.close());
-    for (const { scheme, auth } of credentials) await client.addAuth(scheme, auth, { signal });
-    await client.sync('/', { signal });
-    return client;
+    }
   }
 }
 
@@ -98,3 +91,5 @@ function singleUse(connector: Connector, server: number, onFurtherAttempt: () =>
     },
   };
 }
+
+function nothing(): void {}

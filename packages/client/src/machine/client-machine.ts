@@ -341,12 +341,12 @@ export class ClientMachine {
 
   // From one connection to the next
 
-  /** The indexes of the servers other than the connected one. */
+  /** The indexes by which the connector reaches each server other than the connected one. */
   get otherServers(): readonly number[] {
     const { server, rotation, serverCount } = this.#link;
-    // A host name that has resolved to several servers gives another at each attempt.
-    const unlisted = Array.from({ length: serverCount - rotation.size }, (_, more) => rotation.size + more);
-    return [...rotation.servers, ...unlisted].filter((other) => other !== server);
+    if (serverCount === rotation.size) return rotation.servers.filter((other) => other !== server);
+    // A host name with several addresses gives each once in a round, and a round may have begun.
+    return Array.from({ length: 2 * (serverCount - rotation.size) + 1 }, () => rotation.servers).flat();
   }
 
   #onReady(response: ConnectResponse, handshakeAt: Moment): void {

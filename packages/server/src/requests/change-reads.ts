@@ -31,7 +31,7 @@ import { virtualData } from './virtual-znodes.js';
 /** The size of the txns that one turn scans. A single txn may be larger. */
 export const SCAN_BYTES = 256 * 1024;
 
-/** The longest wait for the store. With a short session it is a sixth of the timeout. */
+/** The longest time of a read of the store. With a short session it is a sixth of the timeout. */
 export const STORE_WAIT_MS_MAX = 1_000;
 
 /** The wait is counted in steps, so that a process that was blocked does not blame its store. */
@@ -54,10 +54,10 @@ interface Reading {
   readonly pending: PendingRequest;
   /** Undefined for `NOW`. */
   readonly scan: ChangeScan | undefined;
-  /** The time for which it may still wait for the store. */
-  leftMs: number;
-  /** True if the store has answered another reading in time, while this one waited. */
-  hasSeenAnswer: boolean;
+  /** The time after which a read of the store counts as failed. */
+  readonly limitMs: number;
+  /** The time for which it has waited behind the reads of others. */
+  queuedMs: number;
   /** The store's answer, until it is scanned. */
   stored: HistoryRead | undefined;
 }
@@ -72,7 +72,8 @@ export class ChangeReads {
   readonly #due = new Fifo<Reading>();
   /** The readings that wait for the store, oldest first. */
   readonly #awaitingStore = new Set<Reading>();
-  #isStoreBusy = false;
+  /** The read that the store performs, and its time so far. */
+  #busy: { readonly reading: Reading; ms: number } | undefined;
   #storeTimer: Timer | undefined;
   readonly #answers = new WeakMap<PendingRequest, LocalAnswer>();
 
@@ -88,8 +89,8 @@ export class ChangeReads {
     if (!mayReadChanges(this.#options.changeReaders?.() ?? {}, root, pending.authIds))
       return this.#end(pending, { err: ErrorCode.NO_AUTH, response: undefined });
     const scan = after === 'NOW' ? undefined : new ChangeScan(root, after);
-    const leftMs = Math.min(STORE_WAIT_MS_MAX, sessionTimeoutMs / 6);
-    this.#schedule({ pending, scan, leftMs, hasSeenAnswer: false, stored: undefined });
+    const limitMs = Math.min(STORE_WAIT_MS_MAX, sessionTimeoutMs / 6);
+    this.#schedule({ pending, scan, limitMs, queuedMs: 0, stored: undefined });
   }
 
   /** Returns the answer to a request that was begun here. No real znode can hide it. */
@@ -142,27 +143,28 @@ export class ChangeReads {
 
   #readStore(): void {
     const [reading] = this.#awaitingStore;
-    if (this.#isStoreBusy || reading?.scan === undefined) return;
-    this.#isStoreBusy = true;
+    if (this.#busy !== undefined || reading?.scan === undefined) return;
+    this.#busy = { reading, ms: 0 };
     this.#options.deliveredLog().fromStore(reading.scan.after, SCAN_BYTES, (read) => {
-      this.#isStoreBusy = false;
+      this.#busy = undefined;
       reading.stored = read;
-      if (this.#awaitingStore.delete(reading)) {
-        for (const other of this.#awaitingStore) other.hasSeenAnswer = true;
-        this.#schedule(reading);
-      }
+      if (this.#awaitingStore.delete(reading)) this.#schedule(reading);
       this.#options.clock.defer(() => this.#readStore());
     });
   }
 
   readonly #onStoreStep = (): void => {
     this.#storeTimer = this.#awaitingStore.size > 0 ? this.#options.clock.setTimer(STORE_STEP_MS, this.#onStoreStep) : undefined;
+    const busy = this.#busy;
+    if (busy === undefined) return;
+    busy.ms += STORE_STEP_MS;
     for (const reading of this.#awaitingStore) {
-      reading.leftMs -= STORE_STEP_MS;
-      if (reading.leftMs >= 0) continue;
+      if (reading !== busy.reading) reading.queuedMs += STORE_STEP_MS;
+      const hasFailed = busy.ms > reading.limitMs;
+      if (!hasFailed && reading.queuedMs <= reading.limitMs / 2) continue;
       this.#awaitingStore.delete(reading);
       // Behind many others, a client only has to ask again.
-      const page = reading.hasSeenAnswer ? reading.scan?.emptyPage : unreadable('its store has not answered in time');
+      const page = hasFailed ? unreadable('its store has not answered in time') : reading.scan?.emptyPage;
       this.#guarded(() => this.#endWith(reading, () => page));
     }
   };

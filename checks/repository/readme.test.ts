@@ -16,7 +16,7 @@ const pages = pagesIn(root).filter((page) => /^(README|docs|examples|packages)\b
 const isSearch = (code: string): boolean => code.includes("'quorate/testkit/fast-check'");
 
 /** A program of several files runs in checks/packages too, which saves them under their names. */
-const importsSavedFile = (code: string): boolean => code.includes("from './");
+const importsSavedFile = (code: string): boolean => code.includes("from './") || code.includes("fork('replica.mjs'");
 
 const shownBy = (code: string): string[] => [...code.matchAll(/\/\/ → (.*)$/gm)].map((match) => match[1] as string);
 

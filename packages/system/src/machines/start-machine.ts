@@ -17,7 +17,10 @@ import { checkMachineOptions, type MediumMachineOptions, type StartMachineOption
 const ROOM_WAIT_MS = 60_000;
 
 /** Starts a replica whose peers are on your own network. All else is as with ports. */
-export function startMachine<State, C>(machine: Machine<State, C>, options: MediumMachineOptions): Promise<MachineMember<State, C>>;
+export function startMachine<State, C>(
+  machine: Machine<State, C>,
+  options: MediumMachineOptions | StartMachineOptions,
+): Promise<MachineMember<State, C>>;
 /**
  * Starts a replica, and resolves when its port is open and its directory is read. It may still be
  * waiting for the others then. Calls wait with it, and so does `ready`. With `medium`, it opens no

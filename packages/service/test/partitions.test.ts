@@ -1,3 +1,6 @@
+import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
+import { runInThisContext } from 'node:vm';
 import { Registry } from 'prom-client';
 import { Permission } from 'quorate';
 import { expect, test } from 'vitest';
@@ -154,4 +157,16 @@ test('an instance with more partitions refuses the keys that move, until the ear
   await world.settled(old.orders.stop());
   await world.pass(500);
   expect(Number(orders.partitionOf(key))).toBeGreaterThanOrEqual(4);
+});
+
+test('the task of the manual ends if stopping aborts during its load', async () => {
+  const page = await readFile(new URL('../../../docs/service/partitions.md', import.meta.url), 'utf8');
+  const afterLoad = /\/\/ Load .*\n([^]*?)\n\}, /.exec(page)?.[1];
+  expect(afterLoad).toContain('stopping');
+  const rest = runInThisContext(`async (once, { stopping }) => {${afterLoad}\n}`) as (wait: typeof once, run: PartitionRun) => unknown;
+  const world = await World.start();
+  await join(world, 'a', (run) => world.sleep(4_000).then(() => rest(once, run)));
+  const b = await join(world, 'b');
+  await world.pass(8_000);
+  expect(b.owned()).toHaveLength(2);
 });

@@ -170,3 +170,21 @@ test('the task of the manual ends if stopping aborts during its load', async () 
   await world.pass(8_000);
   expect(b.owned()).toHaveLength(2);
 });
+
+test.each([
+  ['members', false, 4],
+  ['lists', false, 0],
+  ['lists', true, 0],
+])('after the removal of a znode in %s (during a drain: %s), %d signals are still good', async (directory, isDraining, count) => {
+  const world = await World.start();
+  const a = await join(world, 'a', ({ signal }) => world.sleep(Infinity, signal), { closeTimeoutMs: 2_000 });
+  await world.pass(100);
+  if (isDraining) void a.orders.stop();
+  await world.pass(100);
+  const path = `/quorate/partitions/orders/${directory}`;
+  await world.settled(world.operator.delete(`${path}/${(await world.children(path))[0]}`));
+  await world.pass(100);
+  expect([a.owned().length, a.runs.every(({ stopping }) => stopping.aborted)]).toEqual([count, true]);
+  await world.pass(4_000);
+  expect(a.owned()).toHaveLength(isDraining ? 0 : 4);
+});

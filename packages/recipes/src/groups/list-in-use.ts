@@ -14,7 +14,7 @@ import { RecipeError } from '../parts/recipe-error.js';
 import { type Steps, stepByStep } from '../parts/steps.js';
 import { memberChooser } from './consistent-hash.js';
 import type { GroupView, MemberInfo } from './group-view.js';
-import { Membership } from './membership.js';
+import { type Joined, Membership } from './membership.js';
 import type { PartitionList } from './partition-list.js';
 
 /** Another list, with the members that have published it earlier. */
@@ -37,7 +37,7 @@ export class ListInUse {
   }
 
   /** Runs all work of a member. @param id a name that no other member ever has. */
-  async use(id: string, options: CallOptions, work: () => Promise<void>): Promise<void> {
+  async use(id: string, options: CallOptions, work: (published: Joined) => Promise<void>): Promise<void> {
     await using published = await this.#group.join(id, { data: this.#list.record, ...options });
     await using view = await this.#group.view(options);
     const earlier = view.members.filter(({ joined }) => joined < published.fencingToken);
@@ -45,7 +45,7 @@ export class ListInUse {
     if (lists.length > 0) this.#others = { view, lists };
     else await view[Symbol.asyncDispose]();
     try {
-      await work();
+      await work(published);
     } finally {
       this.#others = undefined;
     }

@@ -1,5 +1,5 @@
 /** One stay of a member in a group that divides partitions: it joins, and follows its share. */
-import { abortReason, type CallOptions, forwardAbort, throwIfAborted, waitFor } from '@quorate/client/internal';
+import { abortReason, type CallOptions, type Client, forwardAbort, throwIfAborted, waitFor } from '@quorate/client/internal';
 import { joinPath } from '@quorate/protocol';
 import { encodeOwnerRecord, JOINING, MEMBERS } from '../formats/partition-records.js';
 import { Lock } from '../locks/lock.js';
@@ -27,6 +27,8 @@ export class Participation {
   readonly #options: ParticipationOptions;
   readonly #listInUse: ListInUse;
   readonly #stop = new AbortController();
+  /** The end of all work, once other members no longer see the list that it uses. */
+  readonly #unsafe = new AbortController();
   /** The partitions that this member has or waits for, each with the end of its claim. */
   readonly #claims = new Map<string, { readonly claim: PartitionClaim; readonly ended: Promise<void> }>();
   #share: ReadonlySet<string> = new Set();
@@ -54,7 +56,7 @@ export class Participation {
     try {
       await using view = await membership.view({ signal });
       await using joined = await this.#join(membership, { signal });
-      await this.#listInUse.use(String(joined.fencingToken), { signal }, () => this.#takePart(view, joined, signal));
+      await this.#listInUse.use(String(joined.fencingToken), { signal }, (published) => this.#takePart(view, joined, published, signal));
     } catch (error) {
       if (signal?.aborted !== true || error !== abortReason(signal)) throw error;
     }
@@ -70,23 +72,26 @@ export class Participation {
     return await membership.join(await vacantId(client, list, untilMs, options), joining);
   }
 
-  async #takePart(view: GroupView, joined: Joined, signal: AbortSignal | undefined): Promise<never> {
+  async #takePart(view: GroupView, joined: Joined, published: Joined, signal: AbortSignal | undefined): Promise<never> {
     const { client, data = joined.id } = this.#options;
     const stop = this.#stop;
     const record = encodeOwnerRecord({ id: joined.id, data });
     const unfollow = forwardAbort(stop, signal, view.ended);
     // The view may never show this member if its znode goes at once.
-    untilGone(client, joined.path, { signal: stop.signal })
-      .then(() => catchUp(client, joined.path, { signal: stop.signal }))
-      .then(
-        () => stop.abort(lostError(joined)),
-        () => {},
-      );
+    whenRemoved(client, joined.path, stop.signal, () => stop.abort(lostError(joined)));
+    // The list must also stay while the work drains.
+    const drained = new AbortController();
+    whenRemoved(client, published.path, drained.signal, () => {
+      const error = new RecipeError('LOST', `${published.path} was removed`);
+      stop.abort(error);
+      this.#unsafe.abort(error);
+    });
     await this.#followGroup(view, joined, record).catch((error) => stop.abort(error));
     // While the work ends, the other members can already stand in line for the partitions.
     joined.release().catch(() => {});
     await stepByStep(client.clock, this.#moveTo(new Set(), record));
     await Promise.all(Array.from(this.#claims.values(), ({ ended }) => ended));
+    drained.abort();
     unfollow();
     throw this.#failure === undefined ? stop.signal.reason : this.#failure.error;
   }
@@ -138,7 +143,7 @@ export class Participation {
   #claim(partition: string, record: string): void {
     const stop = this.#stop;
     if (stop.signal.aborted) return;
-    const claim = new PartitionClaim(partition, this.#options);
+    const claim = new PartitionClaim(partition, this.#options, this.#unsafe.signal);
     const ended = claim
       .run(record)
       .catch((error) => {
@@ -167,6 +172,13 @@ export class Participation {
     }
     this.#hasWarned = { differing: differing.length > 0, unlisted: unlisted.length > 0 };
   }
+}
+
+/** Calls a function when a znode has gone, unless the signal aborts or the session ends first. */
+function whenRemoved(client: Client, path: string, signal: AbortSignal, onRemoved: () => void): void {
+  untilGone(client, path, { signal })
+    .then(() => catchUp(client, path, { signal }))
+    .then(onRemoved, () => {});
 }
 
 function lostError({ path, id }: Joined): RecipeError {

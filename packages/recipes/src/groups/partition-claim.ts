@@ -62,12 +62,15 @@ export class PartitionClaim {
   /** The argument of the work, from its call until the partition is given up. */
   owned: OwnedPartition | undefined;
   readonly #options: ClaimOptions;
+  readonly #unsafe: AbortSignal;
   readonly #release = new AbortController();
   #failureCount = 0;
   /** The time at which the present call of the work has begun. */
   #workingSinceMs = Infinity;
 
-  constructor(partition: string, options: ClaimOptions) {
+  /** @param unsafe a signal that aborts the work at once, without time for a hand-over. */
+  constructor(partition: string, options: ClaimOptions, unsafe: AbortSignal) {
+    this.#unsafe = unsafe;
     this.partition = partition;
     this.#options = options;
   }
@@ -110,7 +113,7 @@ export class PartitionClaim {
   /** Calls the work. Returns the pause before the next call, if this one has failed. */
   async #workWith(held: Hold): Promise<number | undefined> {
     // The partition may have gone to another member while this one waited for the lock.
-    if (held.signal.aborted || this.#release.signal.aborted) return undefined;
+    if (held.signal.aborted || this.#release.signal.aborted || this.#unsafe.aborted) return undefined;
     const { client, work, onChange } = this.#options;
     const { partition } = this;
     const { fencingToken } = held;
@@ -139,7 +142,7 @@ export class PartitionClaim {
   #signalsOf(held: Hold): Pick<OwnedPartition, 'stopping' | 'signal'> & { end(): void } {
     const { client, list, drainMs, log } = this.#options;
     const { partition } = this;
-    const safe = deriveSignal(held.signal);
+    const safe = deriveSignal(held.signal, this.#unsafe);
     const stopping = deriveSignal(safe.signal, this.#release.signal);
     const timers: Timer[] = [];
     const after = (ms: number, task: () => void): void => {

@@ -109,6 +109,43 @@ describe('different lists', () => {
     expect(refusedBy(next)).toEqual([]);
   });
 
+  it.each(['early', 'late'])('restart the work of a member that calls partitionOf %s, before it takes the keys', async (when) => {
+    const old = await join({ id: 'a' });
+    await pass(100);
+    const next = await join({ id: 'b', partitions: names(10), drainMs: 1_000, work: () => sleep(3_000) });
+    await pass(100);
+    const former = next.partitioner.owned;
+    if (when === 'early') refusedBy(next);
+    await old.leave();
+    await pass(100);
+    expect(new Set(former.map(({ stopping }) => stopping.aborted))).toEqual(new Set([when === 'early']));
+    expect(refusedBy(next)).toEqual(disputed);
+    await pass(800);
+    expect([former.some(({ signal }) => signal.aborted), refusedBy(next)]).toEqual([false, disputed]);
+    await pass(300);
+    expect([former.every(({ signal }) => signal.aborted), refusedBy(next)]).toEqual([true, []]);
+    await pass(3_000);
+    const renewed = next.partitioner.owned;
+    const greatest = Math.max(...former.map(({ fencingToken }) => fencingToken));
+    await pass(10_000);
+    expect(renewed.filter(({ fencingToken, stopping }) => fencingToken > greatest && !stopping.aborted)).toHaveLength(10);
+  });
+
+  it.each([
+    ['never calls partitionOf', 10, false],
+    ['has the same list', 8, true],
+  ])('do not restart the work of a member that %s', async (_, count, usesKeys) => {
+    const old = await join({ id: 'a' });
+    await pass(100);
+    const next = await join({ id: 'b', partitions: names(count) });
+    await pass(100);
+    const former = next.partitioner.owned;
+    if (usesKeys) refusedBy(next);
+    await old.leave();
+    await pass(10_000);
+    expect(new Set(former.map(({ stopping }) => stopping.aborted))).toEqual(new Set([false]));
+  });
+
   it('give each partition to exactly one member that knows it, and equal lists the shares of divide', async () => {
     await fc.assert(
       fc.property(fc.array(fc.subarray(names(12)), { minLength: 1, maxLength: 5 }), (lists) => {

@@ -6,6 +6,9 @@
  * Its znode in the group would not do, because that goes before the work drains. A member refuses a
  * key that an earlier list gives another partition. It sees every earlier list, so of two members
  * that disagree, the later one always refuses.
+ *
+ * The refusal outlasts the earlier lists. Work that has begun beside them may have loaded a key
+ * that was still written, and its token may be less than that writer's. So it must begin anew.
  */
 import type { CallOptions, Client } from '@quorate/client';
 import { type Acl, decodeUtf8Leniently, joinPath } from '@quorate/protocol/internal';
@@ -23,14 +26,24 @@ interface EarlierList {
   readonly partitionOf: (key: string) => string | undefined;
 }
 
+interface Others {
+  readonly view: GroupView;
+  readonly lists: readonly EarlierList[];
+  /** The signals of the work that has begun beside these lists, once it has been told to end. */
+  formerWork?: readonly AbortSignal[];
+}
+
 export class ListInUse {
   readonly #client: Client;
   readonly #list: PartitionList;
   readonly #group: Membership;
+  readonly #onChange: () => void;
   /** Defined during `use`, if there were other lists at its start. */
-  #others: { readonly view: GroupView; readonly lists: readonly EarlierList[] } | undefined;
+  #others: Others | undefined;
 
-  constructor(client: Client, list: PartitionList, acl: readonly Acl[] | undefined) {
+  /** @param onChange a function that is called when `isOutlived` may have changed. */
+  constructor(client: Client, list: PartitionList, acl: readonly Acl[] | undefined, onChange: () => void) {
+    this.#onChange = onChange;
     this.#client = client;
     this.#list = list;
     this.#group = new Membership(client, joinPath(list.path, LISTS), { acl });
@@ -42,6 +55,8 @@ export class ListInUse {
     await using view = await this.#group.view(options);
     const earlier = view.members.filter(({ joined }) => joined < published.fencingToken);
     const lists = await stepByStep(this.#client.clock, otherLists(earlier, this.#list.record));
+    // The listener ends with the view.
+    view.onChange(this.#onChange);
     if (lists.length > 0) this.#others = { view, lists };
     else await view[Symbol.asyncDispose]();
     try {
@@ -51,15 +66,27 @@ export class ListInUse {
     }
   }
 
-  /** @throws RecipeError CONFLICT if a member with an earlier list may be working on the key. */
+  /** True from the end of the last earlier list that differs, until `acceptKeysAfter`. */
+  get isOutlived(): boolean {
+    if (this.#others === undefined || this.#others.formerWork !== undefined) return false;
+    const { view, lists } = this.#others;
+    return lists.every(({ ids }) => ids.every((id) => view.member(id) === undefined));
+  }
+
+  /** Ends the refusal of keys once these signals have aborted. */
+  acceptKeysAfter(formerWork: readonly AbortSignal[]): void {
+    if (this.#others !== undefined) this.#others.formerWork = formerWork;
+  }
+
+  /** @throws RecipeError CONFLICT if the key is still on its way from an earlier list. */
   partitionOf(key: string): string {
     const partition = this.#list.partitionOf(key);
-    for (const { ids, partitionOf } of this.#others?.lists ?? []) {
-      if (!ids.some((id) => this.#others?.view.member(id) !== undefined)) continue;
+    if (this.#others?.formerWork?.every(({ aborted }) => aborted) === true) this.#others = undefined;
+    for (const { partitionOf } of this.#others?.lists ?? []) {
       const theirs = partitionOf(key) ?? partition;
       if (theirs === partition) continue;
       const fact = `this key is in ${partition} of ${this.#list.path}, but in ${theirs} for a member that has begun earlier with another list`;
-      throw new RecipeError('CONFLICT', `${fact}: try again when all members have the same list`);
+      throw new RecipeError('CONFLICT', `${fact}: try again when all members have the same list, and their work has begun anew`);
     }
     return partition;
   }

@@ -21,6 +21,8 @@ export interface ParticipationOptions extends ClaimOptions {
   /** The JSON that the member publishes; its id if undefined. */
   readonly data: unknown;
   readonly rebalanceDelayMs: number;
+  /** True if the application has called `partitionOf` before this stay. */
+  readonly usesKeys?: boolean;
 }
 
 export class Participation {
@@ -34,14 +36,21 @@ export class Participation {
   #share: ReadonlySet<string> = new Set();
   #failure: { readonly error: unknown } | undefined;
   #hasWarned = { differing: false, unlisted: false };
+  /** True once `partitionOf` has been called. Without keys, another list is no reason to restart. */
+  #usesKeys: boolean;
+  /** The function that makes `#followGroup` look again. */
+  #onChange = (): void => {};
 
   constructor(options: ParticipationOptions) {
     this.#options = options;
-    this.#listInUse = new ListInUse(options.client, options.list, options.acl);
+    this.#usesKeys = options.usesKeys ?? false;
+    this.#listInUse = new ListInUse(options.client, options.list, options.acl, () => this.#onChange());
   }
 
   /** Does what `Partitioner.partitionOf` does. */
   partitionOf(key: string): string {
+    if (!this.#usesKeys) this.#onChange();
+    this.#usesKeys = true;
     return this.#listInUse.partitionOf(key);
   }
 
@@ -105,11 +114,12 @@ export class Participation {
     let isSeen = false;
     let isStale = false;
     let wake = (): void => {};
-    // The listener ends with the view.
-    view.onChange(() => {
+    this.#onChange = () => {
       isStale = true;
       wake();
-    });
+    };
+    // The listener ends with the view.
+    view.onChange(this.#onChange);
     for (;;) {
       throwIfAborted(signal);
       isStale = false;
@@ -118,6 +128,7 @@ export class Participation {
       const isMember = shown === joined.fencingToken;
       if (shown > joined.fencingToken || (isSeen && !isMember)) throw lostError(joined);
       isSeen ||= isMember;
+      if (this.#usesKeys && this.#listInUse.isOutlived) await stepByStep(clock, this.#beginAnew());
       const { members, untilMs } = roster.update(view.members, clock.now());
       if (isMember) {
         const share = await stepByStep(clock, shareOf(joined.id, list.names, members));
@@ -138,6 +149,16 @@ export class Participation {
     this.#share = share;
     for (const { claim } of this.#claims.values()) if (!share.has(claim.partition)) yield claim.release();
     for (const partition of share) if (!this.#claims.has(partition)) yield this.#claim(partition, record);
+  }
+
+  /** Gives up all claims, also those that wait, whose tokens are as old. Each is then made again. */
+  *#beginAnew(): Steps<void> {
+    const formerWork: AbortSignal[] = [];
+    for (const claim of this.claims) {
+      if (claim.owned !== undefined) formerWork.push(claim.owned.signal);
+      yield claim.release('begins anew, because the last member with another list has left');
+    }
+    this.#listInUse.acceptKeysAfter(formerWork);
   }
 
   #claim(partition: string, record: string): void {

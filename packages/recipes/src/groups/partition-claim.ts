@@ -81,8 +81,8 @@ export class PartitionClaim {
   }
 
   /** Begins to hand the partition over. */
-  release(): void {
-    if (!this.#release.signal.aborted) this.#release.abort(new RecipeError('RELEASED', `${this.partition} goes to another member`));
+  release(why = 'goes to another member'): void {
+    if (!this.#release.signal.aborted) this.#release.abort(new RecipeError('RELEASED', `${this.partition} ${why}`));
   }
 
   /**

@@ -125,7 +125,7 @@ export class Partitioner<Data = string> {
    * partitions in any order.
    *
    * @throws RecipeError CONFLICT during `run`, while a member that has begun earlier has a list
-   * that gives this key another partition.
+   * that gives this key another partition, and then until this member's work has been restarted.
    */
   partitionOf(key: string): string {
     return this.#participation.partitionOf(key);

@@ -55,7 +55,7 @@ export interface Partitions<Data> {
    * Returns the partition of a key. It is the same in every process and release.
    *
    * @throws RecipeError CONFLICT while an instance that has begun earlier has a list that gives
-   * this key another partition.
+   * this key another partition, and then until the tasks of this instance have been restarted.
    */
   partitionOf(key: string): string;
   /**
@@ -90,6 +90,7 @@ export class PartitionMember implements Partitions<unknown> {
   readonly #tasks = new Set<Task | undefined>();
   #participation: Participation | undefined;
   #owners: PartitionOwners | undefined;
+  #usesKeys = false;
 
   /** @throws TypeError if an argument is wrong. */
   constructor(context: Context, { name, partitions, task, options, closing }: MemberOptions) {
@@ -110,6 +111,7 @@ export class PartitionMember implements Partitions<unknown> {
         id: undefined,
         data,
         rebalanceDelayMs,
+        usesKeys: this.#usesKeys,
         stopOnError: false,
         work: (owned) => this.#work(client, owned),
         // `close` has a time limit of its own, and then aborts all tasks.
@@ -142,6 +144,7 @@ export class PartitionMember implements Partitions<unknown> {
   }
 
   partitionOf(key: string): string {
+    this.#usesKeys = true;
     return (this.#participation ?? this.#list).partitionOf(key);
   }
 

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { runInThisContext } from 'node:vm';
 import { Registry } from 'prom-client';
-import { Permission } from 'quorate';
+import { Lock, Permission } from 'quorate';
 import { expect, test } from 'vitest';
 import type { PartitionRun } from '../src/index.js';
 import { type MemberOptions, World } from './support/world.ts';
@@ -115,7 +115,11 @@ test('an instance whose znode is removed says so, and joins again', async () => 
   const [name] = await world.children('/quorate/partitions/orders/members');
   await world.settled(world.operator.delete(`/quorate/partitions/orders/members/${name}`));
   await world.pass(1_500);
-  expect([a.runs.length, a.owned().length, a.log]).toEqual([8, 4, [expect.stringContaining('has dropped out')]]);
+  expect([a.runs.length, a.owned().length, a.log]).toEqual([
+    8,
+    4,
+    [expect.stringContaining('was removed'), expect.stringContaining('has dropped out')],
+  ]);
 });
 
 test('stop() hands everything over, also from within a task', async () => {
@@ -187,4 +191,37 @@ test.each([
   expect([a.owned().length, a.runs.every(({ stopping }) => stopping.aborted)]).toEqual([count, true]);
   await world.pass(4_000);
   expect(a.owned()).toHaveLength(isDraining ? 0 : 4);
+});
+
+test('the log and health show a wait for the lock of joining, 5 s beyond the delay', async () => {
+  const world = await World.start();
+  const held = await world.settled(new Lock(world.operator, '/quorate/partitions/orders/joining').acquire());
+  const { coordinator, log, owned } = await join(world, 'a');
+  await world.pass(7_900);
+  expect([log, coordinator.health]).toEqual([[], { isReady: true }]);
+  await world.pass(200);
+  const warning = expect.stringContaining('has waited for the lock /quorate/partitions/orders/joining');
+  expect([log, coordinator.health]).toEqual([[warning], { isReady: true, warning }]);
+  await world.settled(held.release());
+  await world.pass(100);
+  expect([owned().length, coordinator.health]).toEqual([4, { isReady: true }]);
+});
+
+test('a stuck task does not delay the news of a removed znode, and health names it until it ends', async () => {
+  const world = await World.start();
+  const finish = new AbortController();
+  const task = ({ partition }: PartitionRun): unknown => partition === '0' && world.sleep(Infinity, finish.signal);
+  const { coordinator, log } = await join(world, 'a', task, { closeTimeoutMs: 1_000 });
+  await world.pass(100);
+  const path = '/quorate/partitions/orders/members';
+  await world.settled(world.operator.delete(`${path}/${(await world.children(path))[0]}`));
+  await world.pass(100);
+  expect(log).toEqual([expect.stringContaining('was removed')]);
+  await world.pass(5_800);
+  expect(coordinator.health).toEqual({ isReady: true });
+  await world.pass(200);
+  expect(coordinator.health).toEqual({ isReady: true, warning: expect.stringContaining('holds up "0":') });
+  finish.abort();
+  await world.pass(100);
+  expect(coordinator.health).toEqual({ isReady: true });
 });

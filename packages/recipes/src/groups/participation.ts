@@ -4,13 +4,13 @@ import { joinPath } from '@quorate/protocol';
 import { encodeOwnerRecord, JOINING, MEMBERS } from '../formats/partition-records.js';
 import { Lock } from '../locks/lock.js';
 import { catchUp, standAgain } from '../parts/persevere.js';
-import { RecipeError } from '../parts/recipe-error.js';
+import { isRecipeError, RecipeError } from '../parts/recipe-error.js';
 import { type Steps, stepByStep } from '../parts/steps.js';
 import { untilGone } from '../parts/znode-waits.js';
 import type { GroupView } from './group-view.js';
 import { ListInUse } from './list-in-use.js';
 import { type Joined, Membership } from './membership.js';
-import { type ClaimOptions, PartitionClaim } from './partition-claim.js';
+import { type ClaimOptions, OVERDUE_MS, PartitionClaim } from './partition-claim.js';
 import { type Share, shareOf } from './partition-shares.js';
 import { Roster } from './roster.js';
 import { vacantId } from './vacant-id.js';
@@ -26,6 +26,8 @@ export interface ParticipationOptions extends ClaimOptions {
 }
 
 export class Participation {
+  /** The warning of a member that has waited too long for its turn to join, while it waits. */
+  joinWarning: string | undefined;
   readonly #options: ParticipationOptions;
   readonly #listInUse: ListInUse;
   readonly #stop = new AbortController();
@@ -72,17 +74,36 @@ export class Participation {
   }
 
   async #join(membership: Membership, options: CallOptions): Promise<Joined> {
-    const { client, list, acl, id, rebalanceDelayMs } = this.#options;
+    const { client, list, id, rebalanceDelayMs } = this.#options;
     const joining = { data: list.record, ...options };
     if (id !== undefined) return membership.join(id, joining);
     const untilMs = client.clock.now() + rebalanceDelayMs;
-    const lock = new Lock(client, joinPath(list.path, JOINING), { acl });
-    await using _ = await standAgain(client, () => lock.acquire(options), options);
+    await using _ = await this.#turnToJoin(options);
     return await membership.join(await vacantId(client, list, untilMs, options), joining);
   }
 
+  /** Takes the lock under which a member chooses its id, and warns if that takes too long. */
+  async #turnToJoin(options: CallOptions): Promise<AsyncDisposable> {
+    const { client, list, acl, rebalanceDelayMs, log } = this.#options;
+    const path = joinPath(list.path, JOINING);
+    const lock = new Lock(client, path, { acl });
+    const waitMs = rebalanceDelayMs + OVERDUE_MS;
+    const warn = (): void => {
+      const fact = `this member has waited for the lock ${path} for over ${waitMs} ms, and owns no partition until it gets it`;
+      this.joinWarning = `${fact}: see whether its holder is stuck, or has a greater rebalanceDelayMs`;
+      log('warn', { path: list.path }, this.joinWarning);
+    };
+    const timer = waitMs < Infinity ? client.clock.setTimer(waitMs, warn) : undefined;
+    try {
+      return await standAgain(client, () => lock.acquire(options), options);
+    } finally {
+      timer?.cancel();
+      this.joinWarning = undefined;
+    }
+  }
+
   async #takePart(view: GroupView, joined: Joined, published: Joined, signal: AbortSignal | undefined): Promise<never> {
-    const { client, data = joined.id } = this.#options;
+    const { client, list, log, data = joined.id } = this.#options;
     const stop = this.#stop;
     const record = encodeOwnerRecord({ id: joined.id, data });
     const unfollow = forwardAbort(stop, signal, view.ended);
@@ -96,6 +117,14 @@ export class Participation {
       this.#unsafe.abort(error);
     });
     await this.#followGroup(view, joined, record).catch((error) => stop.abort(error));
+    // The error is thrown only after all work has ended, which may take any time.
+    const { reason } = stop.signal;
+    if (isRecipeError(reason, 'LOST') && reason !== signal?.reason)
+      log(
+        'warn',
+        { path: list.path },
+        `${reason.message}, so this member gives up its partitions: it can join again when their work has ended`,
+      );
     // While the work ends, the other members can already stand in line for the partitions.
     joined.release().catch(() => {});
     await stepByStep(client.clock, this.#moveTo(new Set(), record));

@@ -16,8 +16,8 @@ const PAUSE_MS_MAX = 30_000;
 /** The time for which work must run without an error until its failures are forgotten. */
 const RECOVERY_MS = 30_000;
 
-/** The time after which work that outlasts its signal is logged. */
-const OVERDUE_MS = 5_000;
+/** The time after which work that outlasts its signal, or a wait beyond its term, is logged. */
+export const OVERDUE_MS = 5_000;
 
 /** A partition that this member owns. */
 export interface OwnedPartition {
@@ -61,6 +61,8 @@ export class PartitionClaim {
   readonly partition: string;
   /** The argument of the work, from its call until the partition is given up. */
   owned: OwnedPartition | undefined;
+  /** True while the work runs on, from `OVERDUE_MS` after its signal has aborted. */
+  isOverdue = false;
   readonly #options: ClaimOptions;
   readonly #unsafe: AbortSignal;
   readonly #release = new AbortController();
@@ -134,6 +136,7 @@ export class PartitionClaim {
       if (!this.isFailing) this.#failureCount = 0;
       this.#workingSinceMs = Infinity;
       this.owned = undefined;
+      this.isOverdue = false;
       onChange?.({ type: 'LOST', partition, fencingToken });
     }
   }
@@ -150,6 +153,7 @@ export class PartitionClaim {
       else if (ms < Infinity) timers.push(client.clock.setTimer(ms, task));
     };
     const warn = (): void => {
+      this.isOverdue = true;
       const fact = `the work on ${partition} of ${list.path} still runs ${OVERDUE_MS} ms after its signal has aborted, and holds up the partition`;
       log('warn', { path: list.path, partition }, `${fact}: pass the signal to what it awaits`);
     };

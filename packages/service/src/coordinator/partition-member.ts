@@ -23,7 +23,7 @@ const COUNT_MAX = 100_000;
 /** The pause before this instance joins again after an error. */
 const REJOIN_MS = 1_000;
 
-/** The number of failing partitions that `health` names. */
+/** The number of partitions that `health` names for each trouble. */
 const NAMED_MAX = 10;
 
 /** The argument of the task of a partition. */
@@ -136,11 +136,16 @@ export class PartitionMember implements Partitions<unknown> {
 
   /** The trouble that `health` shows. */
   get warning(): string | undefined {
-    const failing = this.claims.filter(({ isFailing }) => isFailing);
-    if (failing.length === 0) return undefined;
-    const named = failing.slice(0, NAMED_MAX).map(({ partition }) => quoted(partition));
-    const rest = failing.length > NAMED_MAX ? ` and ${failing.length - NAMED_MAX} more` : '';
-    return `the task of the partitions ${quoted(this.name)} has failed for ${named.join(', ')}${rest}: see its errors in the log`;
+    const { claims } = this;
+    const task = `the task of the partitions ${quoted(this.name)}`;
+    const failing = listed(claims.filter(({ isFailing }) => isFailing));
+    const overdue = listed(claims.filter(({ isOverdue }) => isOverdue));
+    const warnings = [
+      this.#participation?.joinWarning,
+      failing && `${task} has failed for ${failing}: see its errors in the log`,
+      overdue && `${task} still runs after its signal has aborted, and holds up ${overdue}: pass the signal to what it awaits`,
+    ].filter(Boolean);
+    return warnings.length === 0 ? undefined : warnings.join('. ');
   }
 
   partitionOf(key: string): string {
@@ -222,6 +227,12 @@ export function figuresOf(members: readonly PartitionMember[]): PartitionFigures
     owned: claims.filter(({ owned }) => owned?.signal.aborted === false).length,
     failing: claims.filter(({ isFailing }) => isFailing).length,
   };
+}
+
+/** Returns the names of some partitions for a warning; an empty text if there are none. */
+function listed(claims: Participation['claims']): string {
+  const named = claims.slice(0, NAMED_MAX).map(({ partition }) => quoted(partition));
+  return named.join(', ') + (claims.length > NAMED_MAX ? ` and ${claims.length - NAMED_MAX} more` : '');
 }
 
 function namesOf(partitions: number | readonly string[]): readonly string[] {

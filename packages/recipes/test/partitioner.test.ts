@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
 import { Ensemble } from 'quorate';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, expectTypeOf, it, onTestFinished, vi } from 'vitest';
 import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { encodeMemberRecord } from '../src/formats/partition-records.js';
 import { shareOf } from '../src/groups/partition-shares.js';
@@ -339,4 +339,8 @@ it('takes a list and data up to their limits, and refuses a byte more', async ()
   expect(make({ partitions: [longest], data: 'x'.repeat(4_094) })).not.toThrow();
   expect(make({ partitions: [`${longest}x`] })).toThrow('use fewer, or shorter names');
   expect(make({ data: 'x'.repeat(4_095) })).toThrow('at most 4096 bytes');
+});
+
+it('has work whose result a caller can return as void or a promise of void', () => {
+  expectTypeOf<ReturnType<PartitionerOptions['work']>>().toEqualTypeOf<void | Promise<void>>();
 });

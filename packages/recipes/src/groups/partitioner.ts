@@ -56,7 +56,7 @@ export interface PartitionerOptions<Data = string> extends ZnodeOptions {
    * end earlier; the partition then stays with this member. After the signal has aborted, an error
    * is a normal exit.
    */
-  work(owned: OwnedPartition): void | Promise<void | object>;
+  work(owned: OwnedPartition): void | Promise<void>;
 }
 
 /**

@@ -38,7 +38,7 @@ export class Participation {
   #share: ReadonlySet<string> = new Set();
   #failure: { readonly error: unknown } | undefined;
   #hasWarned = { differing: false, unlisted: false };
-  /** True once `partitionOf` has been called. Without keys, another list is no reason to restart. */
+  /** True once `partitionOf` has been called. Without keys, no work needs a restart. */
   #usesKeys: boolean;
   /** The function that makes `#followGroup` look again. */
   #onChange = (): void => {};
@@ -180,7 +180,7 @@ export class Participation {
     for (const partition of share) if (!this.#claims.has(partition)) yield this.#claim(partition, record);
   }
 
-  /** Gives up all claims, also those that wait, whose tokens are as old. Each is then made again. */
+  /** Gives up all claims, to make them again. Those that wait have old tokens too. */
   *#beginAnew(): Steps<void> {
     const formerWork: AbortSignal[] = [];
     for (const claim of this.claims) {

@@ -5,6 +5,7 @@
 import { CreateMode } from '@quorate/protocol';
 import type { Client } from 'quorate';
 import { describe, expect, it, vi } from 'vitest';
+import { expectWarnings } from '../../../checks/harness/warnings.ts';
 import { byKey, Discovery, DoubleBarrier, LeaderSelector, leastLoaded, Membership, Partitioner, type RecipeError } from '../src/index.js';
 import { virtualEnsemble } from './virtual-ensemble.js';
 
@@ -109,6 +110,7 @@ describe('a partitioner', () => {
   });
 
   it('notices that another member has taken its id', async () => {
+    expectWarnings(/another member has the id a, so this member gives up its partitions/);
     const options = { id: 'a', partitions: ['p0'], work: () => {} };
     const first = new Partitioner(place.client, '/p', options).run();
     await place.settled(place.client.sync());

@@ -1,6 +1,7 @@
 /** Three instances of a service share partitions, of which one always fails. */
 import { oneIn, randomBelow } from '@quorate/ports/internal';
-import { openCoordinator, type PartitionRun } from '@quorate/service';
+import { isRecipeError } from '@quorate/recipes';
+import { openCoordinator, type PartitionRun, type Partitions } from '@quorate/service';
 import { type Actor, Holders, type Scenario, type Stage } from '@quorate/testkit';
 
 const SOUND = ['0', '1', '2', '3', '4'];
@@ -47,7 +48,7 @@ class Shards {
     while (!finishSignal.aborted) {
       await pause(randomBelow(random, 2 * sessionTimeoutMs), finishSignal);
       // The answers that are kept must not outlast the faults.
-      await orders.ownerOf(orders.partitionOf(String(random.uint32())));
+      await route(orders, String(random.uint32()));
       if (!oneIn(random, 3)) continue;
       await orders.stop();
       orders = join();
@@ -73,5 +74,14 @@ class Shards {
     const run = this.#runs.get(partition);
     if (run === undefined || run.signal.aborted || !run.actor.isRunning) this.#stage.fail('AllOwned', `${partition} has no owner`);
     else if (named !== run.actor.id) this.#stage.fail('OwnerOf', `${partition} is owned by ${run.actor.id}, and not by ${named}`);
+  }
+}
+
+/** Looks up the owner of a key. The canary's list makes later instances refuse some keys. */
+async function route(orders: Partitions<string>, key: string): Promise<void> {
+  try {
+    await orders.ownerOf(orders.partitionOf(key));
+  } catch (error) {
+    if (!isRecipeError(error, 'CONFLICT')) throw error;
   }
 }

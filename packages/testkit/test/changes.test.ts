@@ -520,7 +520,9 @@ describe('the stored log', () => {
     expect(await take(301)).toEqual(counted('/n', 1, 301));
     await count(reader, '/n', 302, 302);
     expect(await take(1)).toEqual(counted('/n', 302, 302));
-    await clock.advance(100);
+    await clock.advance(4_900);
+    expect(connectionCount()).toEqual([1, 0, 1]);
+    await clock.advance(200);
     expect([onState.mock.calls, connectionCount()]).toEqual([[], [1, 0, 0]]);
 
     ensemble.crash(3);
@@ -567,7 +569,7 @@ describe('the stored log', () => {
     expect(await follow(reader, '/n', { after }).take(1)).toEqual(counted('/n', 1, 1));
   });
 
-  test('is read for many loops of a client over one connection at a time, which none of them keeps', async () => {
+  test('is read for many loops of a client over one connection, which ends with the client', async () => {
     const { connectThrough, follow, after, clock, connectionCount } = await withOneKeeper();
     let most = 0;
     const reader = await connectThrough((message) => {
@@ -576,7 +578,35 @@ describe('the stored log', () => {
     });
     const firsts = await clock.settle(Promise.all(Array.from({ length: 20 }, () => follow(reader, '/n', { after }).loop.next())));
     expect(firsts.map(({ value }) => textOf(value.changes))).toEqual(Array(20).fill('CHANGED /n=1@1'));
+    await reader.close();
+    await clock.advance(1);
     expect([most, connectionCount()[2]]).toEqual([1, 0]);
+  });
+
+  test('is awaited at a silent server once for all loops that wait', async () => {
+    const { connectThrough, follow, after, clock } = await withOneKeeper();
+    const reader = await connectThrough((message, sid) => (sid === 3 ? undefined : message));
+    const beganMs = clock.now();
+    const codes = Array.from({ length: 20 }, () =>
+      follow(reader, '/n', { after })
+        .loop.next()
+        .catch((error) => error.code),
+    );
+    expect([await clock.settle(Promise.all(codes)), clock.now() - beganMs]).toEqual([Array(20).fill('TOO_OLD'), 5_000]);
+  });
+
+  test("is read at the client's own server again as soon as that has it", async () => {
+    const { connectThrough, connect, follow, after, count, clock } = await withOneKeeper();
+    let pagesElsewhere = 0;
+    const reader = await connectThrough((message, sid) => {
+      if (sid === 3 && message.kind === 'request' && message.request.type === OpCode.getData) pagesElsewhere++;
+      return message;
+    });
+    const writer = await connect({ server: 1 });
+    for (let n = 0; n < 10; n++) await clock.settle(writer.setData('/x', new Uint8Array(300_000)));
+    await count(writer, '/n', 302, 302);
+    expect(await follow(reader, '/n', { after }).take(302)).toEqual(counted('/n', 1, 302));
+    expect(pagesElsewhere).toBeLessThan(10);
   });
 
   test.each([0, 1, 2])('is found behind one name for all servers, whose round is at %i', async (turn) => {
@@ -613,7 +643,7 @@ describe('the stored log', () => {
     if (way === 'is aborted') controller.abort('enough');
     else await reader.close();
     expect([await clock.settle(failing), clock.now()]).toEqual([reason, beganMs]);
-    await clock.advance(1);
+    await clock.advance(way === 'is aborted' ? 5_000 : 1);
     expect(connectionCount().slice(1)).toEqual([0, 0]);
   });
 

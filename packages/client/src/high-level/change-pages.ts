@@ -19,7 +19,8 @@ import type { Client } from '../client.js';
 import { addChroot, outerPath, removeChroot } from '../connection/chroot.js';
 import type { Dispatch } from '../machine/dispatch.js';
 import { waitFor } from '../waiting/aborts.js';
-import { type Detour, pageOf } from './detour.js';
+import type { Detour } from './detour.js';
+import { pageOf } from './side-session.js';
 
 /** One change of a znode. `version` is that of its Stat after the change. */
 export type Change =
@@ -75,8 +76,6 @@ export class ChangePages {
   /** The subtree's path on the servers. */
   readonly #root: string;
   readonly #detour: Detour;
-  /** True if the last page has come from another server, which has more. */
-  #isAway = false;
 
   constructor({ client, dispatch, detour }: Reader, path: string, signal: AbortSignal) {
     this.path = path;
@@ -134,8 +133,6 @@ export class ChangePages {
    * @throws ChangesError if no server has them.
    */
   async after(cursor: Cursor): Promise<ChangesPage> {
-    const further = this.#isAway ? await this.#askOthers(cursor) : undefined;
-    if (further !== undefined) return further;
     const page = await this.#ask(cursor);
     if (page.refusal === undefined) return page;
     const code = page.refusal === 'NO_CURSOR' ? 'UNREADABLE' : page.refusal;
@@ -146,7 +143,6 @@ export class ChangePages {
 
   async #askOthers(cursor: Cursor): Promise<ChangesPage | undefined> {
     const page = await this.#detour.search(this.#dispatch.machine.otherServers, pagePath(this.#root, cursor), this.options.signal);
-    this.#isAway = page?.hasMore === true;
     // The other server may be ahead of the client's own. This also fails if the client has ended,
     // and ends its connection if a restore has come meanwhile.
     await this.sync();

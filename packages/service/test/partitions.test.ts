@@ -170,6 +170,7 @@ test('the task of the manual ends if stopping aborts during its load', async () 
   const rest = runInThisContext(`async (once, { stopping }) => {${afterLoad}\n}`) as (wait: typeof once, run: PartitionRun) => unknown;
   const world = await World.start();
   await join(world, 'a', (run) => world.sleep(4_000).then(() => rest(once, run)));
+  await world.pass(100);
   const b = await join(world, 'b');
   await world.pass(8_000);
   expect(b.owned()).toHaveLength(2);

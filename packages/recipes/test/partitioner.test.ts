@@ -131,6 +131,36 @@ describe('different lists', () => {
     expect(renewed.filter(({ fencingToken, stopping }) => fencingToken > greatest && !stopping.aborted)).toHaveLength(10);
   });
 
+  it('restart no work while keys are still refused, however long each partition drains', async () => {
+    const old = await join({ id: 'a' });
+    await pass(100);
+    const refusedAtLoad = new Map<string, string[]>();
+    const work = async ({ partition, stopping }: OwnedPartition): Promise<void> => {
+      refusedAtLoad.set(partition, refusedBy(next));
+      await aborted(stopping);
+      await sleep(Number(partition.slice(1)) * 50);
+    };
+    const next = await join({ id: 'b', partitions: names(10), drainMs: 1_000, work });
+    await pass(100);
+    expect(refusedAtLoad.get('p9')).toEqual(disputed);
+    await old.leave();
+    await pass(1_000);
+    expect([...refusedAtLoad.values()]).toEqual(Array(10).fill([]));
+  });
+
+  it('keep the keys refused if the member stops while its work drains for a restart', async () => {
+    const old = await join({ id: 'a' });
+    await pass(100);
+    const next = await join({ id: 'b', partitions: names(10), drainMs: 1_000, work: () => sleep(3_000) });
+    await pass(100);
+    refusedBy(next);
+    await old.leave();
+    await pass(100);
+    next.stop.abort();
+    await pass(100);
+    expect(refusedBy(next)).toEqual(disputed);
+  });
+
   it.each([
     ['never calls partitionOf', 10, false],
     ['has the same list', 8, true],

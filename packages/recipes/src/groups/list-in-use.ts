@@ -29,8 +29,6 @@ interface EarlierList {
 interface Others {
   readonly view: GroupView;
   readonly lists: readonly EarlierList[];
-  /** The signals of the work that has begun beside these lists, once it has been told to end. */
-  formerWork?: readonly AbortSignal[];
 }
 
 export class ListInUse {
@@ -66,22 +64,21 @@ export class ListInUse {
     }
   }
 
-  /** True from the end of the last earlier list that differs, until `acceptKeysAfter`. */
+  /** True from the end of the last earlier list that differs, until `acceptKeys`. */
   get isOutlived(): boolean {
-    if (this.#others === undefined || this.#others.formerWork !== undefined) return false;
+    if (this.#others === undefined) return false;
     const { view, lists } = this.#others;
     return lists.every(({ ids }) => ids.every((id) => view.member(id) === undefined));
   }
 
-  /** Ends the refusal of keys once these signals have aborted. */
-  acceptKeysAfter(formerWork: readonly AbortSignal[]): void {
-    if (this.#others !== undefined) this.#others.formerWork = formerWork;
+  /** Ends the refusal of keys. All work that has begun beside the earlier lists must have ended. */
+  acceptKeys(): void {
+    this.#others = undefined;
   }
 
   /** @throws RecipeError CONFLICT if the key is still on its way from an earlier list. */
   partitionOf(key: string): string {
     const partition = this.#list.partitionOf(key);
-    if (this.#others?.formerWork?.every(({ aborted }) => aborted) === true) this.#others = undefined;
     for (const { partitionOf } of this.#others?.lists ?? []) {
       const theirs = partitionOf(key) ?? partition;
       if (theirs === partition) continue;

@@ -1,5 +1,5 @@
 /** One stay of a member in a group that divides partitions: it joins, and follows its share. */
-import { abortReason, type CallOptions, type Client, forwardAbort, throwIfAborted, waitFor } from '@quorate/client/internal';
+import { abortReason, type CallOptions, type Client, forwardAbort, throwIfAborted, untilAborted, waitFor } from '@quorate/client/internal';
 import { joinPath } from '@quorate/protocol';
 import { encodeOwnerRecord, JOINING, MEMBERS } from '../formats/partition-records.js';
 import { Lock } from '../locks/lock.js';
@@ -157,7 +157,7 @@ export class Participation {
       const isMember = shown === joined.fencingToken;
       if (shown > joined.fencingToken || (isSeen && !isMember)) throw lostError(joined);
       isSeen ||= isMember;
-      if (this.#usesKeys && this.#listInUse.isOutlived) await stepByStep(clock, this.#beginAnew());
+      if (this.#usesKeys && this.#listInUse.isOutlived) await this.#beginAnew();
       const { members, untilMs } = roster.update(view.members, clock.now());
       if (isMember) {
         const share = await stepByStep(clock, shareOf(joined.id, list.names, members));
@@ -180,14 +180,25 @@ export class Participation {
     for (const partition of share) if (!this.#claims.has(partition)) yield this.#claim(partition, record);
   }
 
-  /** Gives up all claims, to make them again. Those that wait have old tokens too. */
-  *#beginAnew(): Steps<void> {
-    const formerWork: AbortSignal[] = [];
+  /** Ends all work, and accepts all keys. Work that began in between would not load those. */
+  async #beginAnew(): Promise<void> {
+    const { client, list, log } = this.#options;
+    const { signal } = this.#stop;
+    log('info', { path: list.path }, `the work on ${list.path} begins anew, because the last member with another list has left`);
+    for (const work of await stepByStep(client.clock, this.#releaseAll())) await untilAborted(work, signal);
+    throwIfAborted(signal);
+    this.#listInUse.acceptKeys();
+  }
+
+  /** Also gives up the claims that wait, whose tokens are old too. Returns the work's signals. */
+  *#releaseAll(): Steps<AbortSignal[]> {
+    this.#share = new Set();
+    const signals: AbortSignal[] = [];
     for (const claim of this.claims) {
-      if (claim.owned !== undefined) formerWork.push(claim.owned.signal);
+      if (claim.owned !== undefined) signals.push(claim.owned.signal);
       yield claim.release('begins anew, because the last member with another list has left');
     }
-    this.#listInUse.acceptKeysAfter(formerWork);
+    return signals;
   }
 
   #claim(partition: string, record: string): void {

@@ -54,7 +54,7 @@ export interface ClaimOptions {
   /** Returns the time from `stopping` to `signal` for a hand-over that begins now. */
   drainMs(): number;
   onChange?(change: PartitionChange): void;
-  log(level: 'warn' | 'error', fields: object, message: string): void;
+  log(level: 'info' | 'warn' | 'error', fields: object, message: string): void;
 }
 
 export class PartitionClaim {

@@ -583,7 +583,7 @@ describe('the stored log', () => {
     expect([most, connectionCount()[2]]).toEqual([1, 0]);
   });
 
-  test('is awaited at a silent server once for all loops that wait', async () => {
+  test('is awaited at a silent server twice for all loops that wait', async () => {
     const { connectThrough, follow, after, clock } = await withOneKeeper();
     const reader = await connectThrough((message, sid) => (sid === 3 ? undefined : message));
     const beganMs = clock.now();
@@ -592,7 +592,15 @@ describe('the stored log', () => {
         .loop.next()
         .catch((error) => error.code),
     );
-    expect([await clock.settle(Promise.all(codes)), clock.now() - beganMs]).toEqual([Array(20).fill('TOO_OLD'), 5_000]);
+    expect([await clock.settle(Promise.all(codes)), clock.now() - beganMs]).toEqual([Array(20).fill('TOO_OLD'), 10_000]);
+  });
+
+  test('is found by the loops that wait behind one silent connection', async () => {
+    const { connectThrough, follow, after, clock } = await withOneKeeper();
+    let messages = 0;
+    const reader = await connectThrough((message, sid) => (sid === 3 && messages++ === 0 ? undefined : message));
+    const firsts = await clock.settle(Promise.allSettled(Array.from({ length: 20 }, () => follow(reader, '/n', { after }).loop.next())));
+    expect(firsts.slice(1).map(({ status }) => status)).toEqual(Array(19).fill('fulfilled'));
   });
 
   test("is read at the client's own server again as soon as that has it", async () => {

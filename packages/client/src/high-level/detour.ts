@@ -10,6 +10,9 @@ import type { Client } from '../client.js';
 import { throwIfAborted, unlessAborted } from '../waiting/aborts.js';
 import { type Connect, SideSession } from './side-session.js';
 
+/** How often a loop that waits lets a server be silent. Once may be the fault of a connection. */
+const SILENCES_MAX = 2;
+
 export class Detour {
   readonly #owner: Client;
   readonly #connect: Connect;
@@ -17,8 +20,8 @@ export class Detour {
   #searches: Promise<unknown> = Promise.resolve();
   /** The session that has had the last page. */
   #kept: SideSession | undefined;
-  /** The time at which each server has last been given up as silent. */
-  readonly #silentAtMs = new Map<number, number>();
+  /** The number of times that each server has been given up as silent. */
+  readonly #silences = new Map<number, number>();
 
   constructor(owner: Client, connect: Connect) {
     this.#owner = owner;
@@ -31,10 +34,9 @@ export class Detour {
    * @throws the signal's reason.
    */
   search(servers: readonly number[], path: string, signal: AbortSignal): Promise<ChangesPage | undefined> {
-    const askedAtMs = this.#owner.clock.now();
+    const before = new Map(this.#silences);
     const search = this.#searches.then(() => {
-      // A server that was silent during this wait is not awaited again.
-      const others = servers.filter((server) => (this.#silentAtMs.get(server) ?? Number.NEGATIVE_INFINITY) <= askedAtMs);
+      const others = servers.filter((server) => (this.#silences.get(server) ?? 0) - (before.get(server) ?? 0) < SILENCES_MAX);
       return this.#find(others, path, signal);
     });
     this.#searches = Promise.allSettled([search]).then(() => {});
@@ -49,7 +51,7 @@ export class Detour {
       throwIfAborted(signal);
       const session = new SideSession(this.#owner, server, this.#connect);
       const page = await session.read(path);
-      if (session.wasSilent) this.#silentAtMs.set(server, this.#owner.clock.now());
+      if (session.wasSilent) this.#silences.set(server, (this.#silences.get(server) ?? 0) + 1);
       await (page === undefined ? session : this.#kept)?.close();
       if (page === undefined) continue;
       this.#kept = session;

@@ -19,7 +19,7 @@ async function put(key: string, body: string, mayForward: boolean): Promise<numb
   const run = runs.get(partition);
   if (run?.signal.aborted === false) {
     // This process may freeze right here, so the store must refuse a token that is not the newest.
-    const headers = { token: String(run.fencingToken) };
+    const headers = { partition, token: String(run.fencingToken) };
     return (await fetch(`${store}/${key}`, { method: 'PUT', body, headers, signal: run.signal })).status;
   }
   const signal = AbortSignal.timeout(1_000);

@@ -1,4 +1,4 @@
-/** A database that keeps the greatest fencing token of each key, and refuses lesser ones. */
+/** A database that keeps the greatest fencing token of each partition and each key. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -8,12 +8,12 @@ export class Store implements AsyncDisposable {
   readonly values = new Map<string, string>();
   /** The keys of the writes that have come from a former owner. */
   readonly refused: string[] = [];
-  /** The greatest token of each key. Another list of partitions gives a key another partition. */
+  /** A key has a token of its own, because another list gives it another partition. */
   readonly #tokens = new Map<string, number>();
   readonly #server = createServer((request, response) => {
-    const [key, token] = [request.url?.slice(1) ?? '', Number(request.headers.token)];
+    const [key, partition, token] = [request.url?.slice(1) ?? '', String(request.headers.partition), Number(request.headers.token)];
     text(request).then(
-      (value) => response.writeHead(this.#write(key, value, token) ? 204 : 409).end(),
+      (value) => response.writeHead(this.#write(partition, key, value, token) ? 204 : 409).end(),
       () => response.destroy(),
     );
   });
@@ -29,12 +29,13 @@ export class Store implements AsyncDisposable {
     await this.#server[Symbol.asyncDispose]();
   }
 
-  #write(key: string, value: string, token: number): boolean {
-    if (token < (this.#tokens.get(key) ?? 0)) {
+  #write(partition: string, key: string, value: string, token: number): boolean {
+    const fences = [`partition ${partition}`, `key ${key}`];
+    if (fences.some((fence) => token < (this.#tokens.get(fence) ?? 0))) {
       this.refused.push(key);
       return false;
     }
-    this.#tokens.set(key, token);
+    for (const fence of fences) this.#tokens.set(fence, token);
     this.values.set(key, value);
     return true;
   }

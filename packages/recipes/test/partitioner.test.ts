@@ -148,6 +148,21 @@ describe('different lists', () => {
     expect([...refusedAtLoad.values()]).toEqual(Array(10).fill([]));
   });
 
+  it('restart work without a warning of the process', async () => {
+    expectWarnings(/lists other partitions/);
+    const old = await join({ id: 'a' });
+    await pass(100);
+    const client = await place.settled(place.ensemble.connect({ logger: undefined }));
+    const next = new Partitioner(client, '/orders', { id: 'b', partitions: names(10), work() {} });
+    next.run().catch(() => {});
+    await pass(100);
+    next.partitionOf(keys.find((key) => !disputed.includes(key)) as string);
+    const former = next.owned;
+    await old.leave();
+    await pass(500);
+    expect([former[0]?.signal.aborted, next.owned.length]).toEqual([true, 10]);
+  });
+
   it('keep the keys refused if the member stops while its work drains for a restart', async () => {
     const old = await join({ id: 'a' });
     await pass(100);

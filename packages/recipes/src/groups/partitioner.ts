@@ -186,6 +186,7 @@ export function publishedData(data: unknown): unknown {
 /** Logs a line. A client without a logger must not keep failing work a secret. */
 function log({ logger }: Client, level: 'info' | 'warn' | 'error', fields: object, message: string): void {
   if (logger !== undefined) logTo(logger, level, fields, message);
-  else if (level !== 'info' && !('err' in fields)) platformWarning(message);
+  else if (level === 'info') return;
+  else if (!('err' in fields)) platformWarning(message);
   else platformWarning(`${message}: ${fields.err instanceof Error ? (fields.err.stack ?? fields.err.message) : describeValue(fields.err)}`);
 }

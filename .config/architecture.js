@@ -111,7 +111,7 @@ export const folders = {
   ],
   'testkit/src/self-test': ['check', 'load', 'simulation', 'recipes', 'model'],
   'testkit/src/suites': ['ensemble', 'connection', 'storage', 'transport', 'medium'],
-  'dashboard/src': ['tree', 'coordination', 'health', 'http'],
+  'dashboard/src': ['answers', 'tree', 'coordination', 'health', 'http'],
   'system/src': ['logging', 'net', 'store', 'apache', 'machines', 'server'],
   'system/src/net': ['local', 'tls', 'http', 'peers', 'members'],
   'system/src/server': ['exporter', 'reports', 'clients', 'config', 'store', 'monitoring'],

@@ -6,51 +6,22 @@
  *     CHROMIUM=PATH       the browser; /usr/bin/chromium by default
  */
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
 import { openCoordinator } from '@quorate/service';
 import type { Browser, Page } from 'playwright-core';
 import { startApache } from '../harness/apache.ts';
-import { launchBrowser, STEP_TIMEOUT_MS } from '../harness/browser.ts';
-import { bundle } from '../harness/bundle.ts';
-import { test as base } from '../harness/fixtures.ts';
-import { freePorts } from '../harness/free-ports.ts';
-import { foundEnsemble, PROGRAM } from '../harness/quorate.ts';
 import type { ServerProcess } from '../harness/server-process.ts';
-import { SUPER_DIGEST, SUPER_PROOF } from '../harness/settings.ts';
+import { SUPER_PROOF } from '../harness/settings.ts';
 import { checkEndSession, checkHandOver, checkOrders, checkTreeChanges } from './changes.ts';
+import { hostsOf, inPage, killAll, type Shoot, SILENT, test } from './fixtures.ts';
 import { ADMIN_COOKIE, byCommand, inExpress, inFastify } from './hosts.ts';
 import { checkMissedNight, checkRolloutAndLostQuorum } from './incidents.ts';
-import { checkProxies, PROXY_NAME } from './proxies.ts';
+import { checkProxies } from './proxies.ts';
 import { openShop, type Shop } from './shop.ts';
-import { checkStrangers, FOREIGN_NAME } from './strangers.ts';
+import { checkStrangers } from './strangers.ts';
 import { checkKeyboardAndPhone, checkViews } from './views.ts';
 import { Visit } from './visit.ts';
 
-const { SCREENSHOTS } = process.env;
-
 const PAGE_BYTES_MAX = 150_000;
-const SILENT = { info() {}, warn() {}, error() {} };
-
-const test = base
-  .extend('browser', { scope: 'file' }, async ({}, { onCleanup }) => {
-    const args = [`--host-resolver-rules=MAP ${FOREIGN_NAME} 127.0.0.1, MAP ${PROXY_NAME} 127.0.0.1`];
-    const browser = await launchBrowser({ args });
-    onCleanup(() => browser.close());
-    return browser;
-  })
-  .extend('quorate', { scope: 'file' }, ({ sharedFolder: folder }) => bundle(PROGRAM, { folder }))
-  .extend('instance', { scope: 'file' }, ({ sharedFolder: folder }) => bundle(new URL('./instance.ts', import.meta.url), { folder }))
-  .extend('onCall', { scope: 'file' }, ({ sharedFolder: folder }) => bundle(new URL('./on-call-instance.ts', import.meta.url), { folder }))
-  .extend('ours', async ({ quorate, folder, onTestFinished }) => {
-    const settings = [`DigestAuthenticationProvider.superDigest=${SUPER_DIGEST}`];
-    const servers = await foundEnsemble({ program: quorate, folder, servers: 3, settings });
-    onTestFinished(() => killAll(servers));
-    const adminPorts = await freePorts(servers.length);
-    for (const [index, server] of servers.entries())
-      server.command = [...server.command, `--admin-port=${adminPorts[index]}`, '--admin-allow-changes'];
-    await Promise.all(servers.map((server) => server.start()));
-    return { servers, hosts: hostsOf(servers), adminPort: adminPorts[0] };
-  });
 
 test.concurrent('mounted in Express, also while servers fail', async ({ browser, instance, ours }) => {
   await using shop = await openShop(ours.hosts, instance);
@@ -88,44 +59,6 @@ test.concurrent('on an admin port', async ({ browser, instance, ours }) => {
   await using shop = await openShop(ours.hosts, instance);
   await checkPage(browser, { name: 'admin', url: `http://127.0.0.1:${ours.adminPort}/dashboard`, shop });
 });
-
-function hostsOf(servers: readonly ServerProcess[]): string {
-  return servers.map(({ address }) => address).join();
-}
-
-async function killAll(servers: readonly ServerProcess[]): Promise<void> {
-  await Promise.all(servers.map((server) => server.kill()));
-}
-
-/** Opens a page for some work, which fails if the page has an error or breaks its own policy. */
-async function inPage(browser: Browser, name: string, work: (page: Page, shoot: Shoot) => Promise<void>): Promise<void> {
-  const [username = '', password = ''] = SUPER_PROOF.split(':');
-  const context = await browser.newContext({
-    viewport: { width: 1200, height: 720 },
-    httpCredentials: { username, password },
-    ignoreHTTPSErrors: true,
-  });
-  context.setDefaultTimeout(STEP_TIMEOUT_MS);
-  const page = await context.newPage();
-  const shoot: Shoot = async (view) => {
-    if (SCREENSHOTS !== undefined) await page.screenshot({ path: join(SCREENSHOTS, `${name}-${view}.png`), fullPage: true });
-  };
-  const faults: string[] = [];
-  page.on('pageerror', (error) => faults.push(String(error.stack)));
-  page.on('console', (message) => /Content.Security.Policy|Trusted/i.test(message.text()) && faults.push(message.text()));
-  try {
-    await work(page, shoot);
-    assert.deepEqual(faults, []);
-  } catch (error) {
-    console.error(`${name} has failed. The page says:\n${await page.locator('body').innerText()}\n${faults.join('\n')}`);
-    throw error;
-  } finally {
-    await context.close();
-  }
-}
-
-/** Takes a screenshot under a name. */
-type Shoot = (name: string) => Promise<void>;
 
 interface Way {
   readonly name: string;

@@ -3,12 +3,11 @@ import { type Blueprint, type Client, unless, unlessAborted } from '@quorate/cli
 import type { Clock, Timer } from '@quorate/ports';
 import { formatSessionId, isZooKeeperError } from '@quorate/protocol';
 import { LEADER_PATH, SESSIONS_PATH, type SessionsReport, STATUS_PATH, sessionPassword } from '@quorate/server/internal';
-import type { Coordination, FoundTask, JobDetail, TaskQueueDetail, Warning } from './answers.js';
+import type { Coordination, JobDetail } from './answers/coordination.js';
+import type { Warning } from './answers/health.js';
 import { ApiError } from './api-error.js';
 import { readCoordination } from './coordination/coordination.js';
 import { readJobDetail } from './coordination/jobs.js';
-import { findTask } from './coordination/orders.js';
-import { readTaskQueueDetail } from './coordination/summaries.js';
 import { coordinatorRoots, type Survey, survey } from './coordination/survey.js';
 import { readWarnings } from './coordination/warnings.js';
 import { IDLE_MS } from './health/health-monitor.js';
@@ -92,16 +91,11 @@ export class Inspector {
     return found;
   }
 
-  async queue(path: string): Promise<TaskQueueDetail> {
-    const found = await this.read((reader) => readTaskQueueDetail(reader, path));
-    if (found === undefined) throw new ApiError('NOT_FOUND', `there is no queue of a coordinator at ${path}, or an ACL hides it`);
-    return found;
-  }
-
-  async task(queue: string, id: string): Promise<FoundTask> {
+  /** Runs work that asks an instance for tasks. */
+  async search<T>(work: (client: Client) => Promise<T>): Promise<T> {
     if (this.#searches >= SEARCHES_MAX) throw new ApiError('UNAVAILABLE', `${SEARCHES_MAX} searches for tasks are under way: try again`);
     this.#searches++;
-    return this.use((client) => findTask(client, queue, id)).finally(() => this.#searches--);
+    return this.use(work).finally(() => this.#searches--);
   }
 
   /** Returns the warnings about coordinators; the last known ones if the servers are slow. */

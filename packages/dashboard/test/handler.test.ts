@@ -66,7 +66,10 @@ test('nothing changes without the option, or if the host does not say true', asy
     const { call, stored } = await served({ allowChanges });
     for (const route of changes.keys())
       expect(await call(route, posting(SET))).toMatchObject({ status: 403, error: { code: 'FORBIDDEN' } });
-    expect([await call('access'), await stored()]).toEqual([{ status: 200, mayChange: false }, 'blue']);
+    expect([await call('access'), await stored()]).toEqual([
+      { status: 200, mayChange: false, refusal: expect.stringMatching(/allow/) },
+      'blue',
+    ]);
   }
 });
 

@@ -3,7 +3,7 @@ import { hasQuorum } from '@quorate/zab';
 import * as fc from 'fast-check';
 import { CreateMode, formatSessionId, type Zxid } from 'quorate';
 import { expect, test } from 'vitest';
-import type { Health } from '../src/answers.js';
+import type { Health } from '../src/answers/health.js';
 import { assess } from '../src/health/assess.js';
 import { mayFail } from '../src/health/may-fail.js';
 import { localProbes, type Reading, withOutlook } from '../src/health/probe.js';

@@ -306,7 +306,9 @@ describe('one task', () => {
     for (const route of ['task', 'cancel-task'])
       for (const id of [undefined, '', 7, 'x'.repeat(1_001)])
         expect(await dashboard.refusal(route, { id })).toMatchObject({ code: 'BAD_REQUEST' });
-    const searches = await world.settled(Promise.allSettled(Array.from({ length: 9 }, () => dashboard.inspector.task(PATH, 't0'))));
+    const searches = await world.settled(
+      Promise.allSettled(Array.from({ length: 9 }, () => dashboard.inspector.search((client) => client.sync()))),
+    );
     expect(searches.filter(({ status }) => status === 'rejected')).toMatchObject([{ reason: { code: 'UNAVAILABLE' } }]);
   });
 });

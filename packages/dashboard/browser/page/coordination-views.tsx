@@ -1,10 +1,13 @@
 /** The views of everything that coordinators and recipes store, and of the sessions. */
 import type { ComponentChildren, JSX } from 'preact';
-import { useContext, useLayoutEffect, useState } from 'preact/hooks';
-import type { Contender, Coordination, Line, Machine, Queue, Replica, Session, TaskQueue, Topic, Value } from '../../src/answers.js';
+import { useContext } from 'preact/hooks';
+import type { Contender, Coordination, Line, Machine, Queue, Replica, Session, Topic, Value } from '../../src/answers/coordination.js';
+import type { TaskQueue } from '../../src/answers/queues.js';
+import { useAddress } from './address.js';
 import { get, post, usePoll } from './api.js';
 import { Change, Dialog } from './dialogs.js';
 import { Jobs } from './job-views.js';
+import { Filter } from './lists.js';
 import { PartitionGroups } from './partition-views.js';
 import { Badge, PathLink, SessionLink, Shared, Table, Trouble, When } from './parts.js';
 import { Limiters, Queues } from './queue-views.js';
@@ -27,26 +30,19 @@ const TOPICS: { readonly [T in Topic]: { readonly none: string; show(props: { re
   sessions: { none: 'No session was found.', show: Sessions },
 };
 
-export function CoordinationView({ topic, find }: { readonly topic: Topic; readonly find: string }): JSX.Element {
+export function CoordinationView({ topic }: { readonly topic: Topic }): JSX.Element {
   const polled = usePoll('coordination', 1_000, () => get<Coordination>('coordination'));
-  const [filter, setFilter] = useState(find);
-  useLayoutEffect(() => setFilter(find), [topic, find]);
+  const { find = '' } = useAddress().query;
   const { data } = polled;
   if (data === undefined) return <Trouble of={polled} />;
   const all: readonly object[] = topic === 'queues' ? [...data.taskQueues, ...data.queues] : data[topic];
-  const rows = all.filter((row) => textsOf(row).some((text) => text.toLowerCase().includes(filter.trim().toLowerCase())));
+  const rows = all.filter((row) => textsOf(row).some((text) => text.toLowerCase().includes(find.trim().toLowerCase())));
   const { none, show: Show } = TOPICS[topic];
   return (
     <>
       <Trouble of={polled} />
       <div class="bar">
-        <input
-          type="search"
-          aria-label="Filter"
-          placeholder="Filter"
-          value={filter}
-          onInput={({ currentTarget }) => setFilter(currentTarget.value)}
-        />
+        <Filter key={topic} label="Filter" />
         <small>
           {rows.length} of {all.length}, read <When atMs={data.atMs} />
         </small>
@@ -162,7 +158,11 @@ function Sessions({ rows }: { readonly rows: readonly Session[] }): JSX.Element 
     Owns: (session) => <Owned session={session} />,
   };
   if (useContext(Shared).mayChange)
-    columns.Action = (session) => <Change label="End…" dialog={(close) => <EndSession session={session} close={close} />} />;
+    columns.Action = (session) => (
+      <Change label="End…">
+        <EndSession session={session} />
+      </Change>
+    );
   return <Table rows={rows} keyOf={({ id }) => id} columns={columns} />;
 }
 
@@ -180,10 +180,10 @@ function Owned({ session: { owns, ownedCount } }: { readonly session: Session })
   );
 }
 
-function EndSession({ session, close }: { readonly session: Session; readonly close: () => void }): JSX.Element {
+function EndSession({ session }: { readonly session: Session }): JSX.Element {
   const { id, instance } = session;
   return (
-    <Dialog title={`End the session of ${instance ?? id}`} verb="End session" act={() => post('end-session', { id })} onClose={close}>
+    <Dialog title={`End the session of ${instance ?? id}`} verb="End session" act={() => post('end-session', { id })}>
       <p>It loses all of this at once:</p>
       <Owned session={session} />
       <p class="notice amber">

@@ -1,9 +1,10 @@
 /** The first view: how many servers may fail, and why. */
 import type { JSX } from 'preact';
-import type { Health, ServerHealth, ServerState } from '../../src/answers.js';
+import type { Health, ServerHealth, ServerState } from '../../src/answers/health.js';
+import { linkTo } from './address.js';
 import { post } from './api.js';
 import { Change, Dialog } from './dialogs.js';
-import { Badge, JobLink, linkTo, type Tone, When } from './parts.js';
+import { Badge, JobLink, type Tone, When } from './parts.js';
 import { Plots } from './plots.js';
 import { counted, localTime, size } from './words.js';
 
@@ -37,7 +38,9 @@ export function HealthView({ health }: { readonly health: Health }): JSX.Element
           </p>
         </div>
         {mayFail !== null && servers.length > 1 && (
-          <Change label="Hand over…" dialog={(close) => <HandOver health={health} close={close} />} />
+          <Change label="Hand over…">
+            <HandOver health={health} />
+          </Change>
         )}
       </section>
       {warnings.length > 0 && (
@@ -150,9 +153,9 @@ function ServerCard({
   );
 }
 
-function HandOver({ health, close }: { readonly health: Health; readonly close: () => void }): JSX.Element {
+function HandOver({ health }: { readonly health: Health }): JSX.Element {
   return (
-    <Dialog title="Hand over the leadership" verb="Hand over" act={() => post('hand-over', {})} onClose={close}>
+    <Dialog title="Hand over the leadership" verb="Hand over" act={() => post('hand-over', {})}>
       <p>
         {nameOf(health.leader, health)} passes the leadership to a voter that is up to date. Clients keep their sessions and their
         connections.

@@ -1,7 +1,7 @@
 /** The list of jobs, and the history of one. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useContext } from 'preact/hooks';
-import type { Job, JobDetail, JobRun, Skip } from '../../src/answers.js';
+import type { Job, JobDetail, JobRun, Skip } from '../../src/answers/coordination.js';
 import { get, post, usePoll } from './api.js';
 import { Order } from './dialogs.js';
 import { Badge, Facts, Failure, JobLink, PathLink, Shared, Table, type Tone, Trouble, When } from './parts.js';

@@ -1,12 +1,14 @@
 /** The page: its header, and the view that the address names. */
 import { type JSX, render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Health } from '../../src/answers.js';
+import type { Health } from '../../src/answers/health.js';
+import { linkTo, useAddress } from './address.js';
 import { get, usePoll } from './api.js';
 import { CoordinationView } from './coordination-views.js';
+import { Dialogs } from './dialogs.js';
 import { HealthView, toneOf, troubled } from './health-view.js';
 import { JobView } from './job-views.js';
-import { Badge, linkTo, Shared, Trouble } from './parts.js';
+import { Badge, Shared, Trouble } from './parts.js';
 import { QueueView } from './queue-views.js';
 import { TreeView } from './tree-view.js';
 import { localTime } from './words.js';
@@ -26,11 +28,8 @@ const VIEWS = [
 ] as const;
 
 function Page(): JSX.Element {
-  const [hash, setHash] = useState(location.hash);
-  useEffect(() => addEventListener('hashchange', () => setHash(location.hash)), []);
-  const [, name, rest] = /^#(\w*)\??(.*)$/s.exec(hash) ?? [];
+  const { view: name, query } = useAddress();
   const view = VIEWS.find((known) => known === name) ?? 'health';
-  const query = new URLSearchParams(rest);
   const polled = usePoll('health', view === 'health' ? 400 : 1_000, () => get<Health>('health'));
   const access = usePoll(view, 10_000, () => get<{ mayChange: boolean }>('access'));
   const [mayChange, setMayChange] = useState(false);
@@ -67,26 +66,28 @@ function Page(): JSX.Element {
         )}
         {!mayChange && <Badge tone="muted">read-only</Badge>}
       </header>
-      <main class={error && 'stale'}>
-        {error && health ? (
-          <p class="notice red" role="alert">
-            This page has had no answer since {localTime(health.atMs)}, and shows what it knew then: {error.message}.
-          </p>
-        ) : (
-          view === 'health' && <Trouble of={polled} />
-        )}
-        {view === 'health' ? (
-          health && <HealthView health={health} />
-        ) : view === 'tree' ? (
-          <TreeView path={query.get('path') ?? '/'} />
-        ) : view === 'jobs' && query.has('path') ? (
-          <JobView path={query.get('path') ?? ''} />
-        ) : view === 'queues' && query.has('path') ? (
-          <QueueView path={query.get('path') ?? ''} />
-        ) : (
-          <CoordinationView topic={view} find={query.get('find') ?? ''} />
-        )}
-      </main>
+      <Dialogs>
+        <main class={error && 'stale'}>
+          {error && health ? (
+            <p class="notice red" role="alert">
+              This page has had no answer since {localTime(health.atMs)}, and shows what it knew then: {error.message}.
+            </p>
+          ) : (
+            view === 'health' && <Trouble of={polled} />
+          )}
+          {view === 'health' ? (
+            health && <HealthView health={health} />
+          ) : view === 'tree' ? (
+            <TreeView path={query.path ?? '/'} />
+          ) : view === 'jobs' && query.path ? (
+            <JobView path={query.path} />
+          ) : view === 'queues' && query.path ? (
+            <QueueView path={query.path} />
+          ) : (
+            <CoordinationView topic={view} />
+          )}
+        </main>
+      </Dialogs>
     </Shared.Provider>
   );
 }

@@ -1,6 +1,6 @@
 /** The list of the groups of partitions. */
 import type { ComponentChildren, JSX } from 'preact';
-import type { PartitionGroup } from '../../src/answers.js';
+import type { PartitionGroup } from '../../src/answers/coordination.js';
 import { Badge, PathLink, SessionLink, Table } from './parts.js';
 import { counted } from './words.js';
 

@@ -1,16 +1,13 @@
 /** The small parts that all views share. */
 import { type ComponentChildren, createContext, type JSX } from 'preact';
 import { useContext } from 'preact/hooks';
-import type { JobRun } from '../../src/answers.js';
+import type { JobRun } from '../../src/answers/coordination.js';
+import { linkTo } from './address.js';
 import type { Polled } from './api.js';
 import { localTime, relative, sentence } from './words.js';
 
 /** The things that every view may need. `nowMs` is the host's time, not the browser's. */
 export const Shared = createContext({ mayChange: false, nowMs: 0 });
-
-export function linkTo(view: string, query: Readonly<Record<string, string>> = {}): string {
-  return `#${view}?${new URLSearchParams(query)}`.replace(/\?$/, '').replaceAll('%2F', '/');
-}
 
 export function PathLink({ path, children = path }: { readonly path: string; readonly children?: ComponentChildren }): JSX.Element {
   return (

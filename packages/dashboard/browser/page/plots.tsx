@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import uPlot from 'uplot';
-import type { History } from '../../src/answers.js';
+import type { History } from '../../src/answers/health.js';
 import { get, usePoll } from './api.js';
 
 const SAMPLE_MS = 10_000;

@@ -1,21 +1,22 @@
 /** The lists of queues and of limiters, and the tasks of one queue. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useContext, useState } from 'preact/hooks';
+import type { Queue } from '../../src/answers/coordination.js';
 import type {
   FoundTask,
   KeyUse,
   Limit,
   Limiter,
-  Queue,
   Summarized,
   Task,
   TaskQueue,
   TaskQueueDetail,
   TaskState,
-} from '../../src/answers.js';
+} from '../../src/answers/queues.js';
+import { linkTo } from './address.js';
 import { get, post, usePoll } from './api.js';
 import { Order } from './dialogs.js';
-import { Badge, Facts, Failure, linkTo, PathLink, SessionLink, Shared, Table, Trouble, When } from './parts.js';
+import { Badge, Facts, Failure, PathLink, SessionLink, Shared, Table, Trouble, When } from './parts.js';
 import { counted, duration, size } from './words.js';
 
 /** The number of tasks that one call of the API changes. */

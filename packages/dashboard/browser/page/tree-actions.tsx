@@ -3,42 +3,41 @@ import { parentOf } from '@quorate/protocol';
 import { diffLines } from 'diff/lib/diff/line.js';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Imported, Subtree, Znode } from '../../src/answers.js';
+import type { Imported, Subtree, Znode } from '../../src/answers/tree.js';
 import { parseExport } from '../../src/tree/parse-export.js';
-import { get, post } from './api.js';
+import { linkTo } from './address.js';
+import { get, post, usePoll } from './api.js';
 import { editable, fromBase64, toBase64 } from './data-forms.js';
 import { Change, Dialog } from './dialogs.js';
-import { linkTo } from './parts.js';
 import { counted, sentence } from './words.js';
 
 interface Props {
   readonly znode: Znode;
-  readonly close: () => void;
+  readonly onChanged: () => void;
 }
 
 export function TreeActions({ znode, onChanged }: { readonly znode: Znode; readonly onChanged: () => void }): JSX.Element {
   const [note, setNote] = useState('');
-  const opening = (Shown: (props: Props) => JSX.Element) => (close: () => void) => (
-    <Shown
-      znode={znode}
-      close={() => {
-        close();
-        onChanged();
-      }}
-    />
-  );
   const save = (): void => {
     setNote('Exporting…');
     download(znode.path).then(setNote, (error) => setNote(sentence(error)));
   };
   return (
     <div class="actions">
-      <Change label="Edit…" dialog={opening(Edit)} />
+      <Change label="Edit…">
+        <Edit znode={znode} onChanged={onChanged} />
+      </Change>
       <button type="button" onClick={save}>
         Export
       </button>
-      <Change label="Import…" dialog={opening(Import)} />
-      {znode.path !== '/' && <Change label="Delete…" dialog={opening(Delete)} />}
+      <Change label="Import…">
+        <Import znode={znode} onChanged={onChanged} />
+      </Change>
+      {znode.path !== '/' && (
+        <Change label="Delete…">
+          <Delete znode={znode} onChanged={onChanged} />
+        </Change>
+      )}
       <output>{note}</output>
     </div>
   );
@@ -60,7 +59,8 @@ async function download(path: string): Promise<string> {
   return `Exported ${counted(znodes.length, 'znode')}${lacks.length === 0 ? '' : `, without ${lacks.join(' and ')}`}.`;
 }
 
-function Edit({ znode, close }: Props): JSX.Element {
+function Edit({ znode: shown }: Props): JSX.Element {
+  const { data: znode = shown } = usePoll('', 1_000, () => get<Znode>('znode', { path: shown.path }));
   const baseOf = ({ stat, base64 = '', isNull = false }: Znode) => ({
     ...editable(fromBase64(base64)),
     isNull,
@@ -80,7 +80,7 @@ function Edit({ znode, close }: Props): JSX.Element {
   const save = async (): Promise<unknown> =>
     post('set', { path: znode.path, ...(isNull ? { isNull } : { base64: toBase64(base.toBytes(text)) }), version: base.version });
   return (
-    <Dialog title={`Edit ${znode.path}`} verb={isChanged ? 'Save' : undefined} act={save} onClose={close}>
+    <Dialog title={`Edit ${znode.path}`} verb={isChanged ? 'Save' : undefined} act={save}>
       <textarea
         aria-label={base.isHex ? 'New data in hex' : 'New data'}
         rows={10}
@@ -136,7 +136,7 @@ function Diff({ before, after }: { readonly before: string; readonly after: stri
   );
 }
 
-function Delete({ znode: { path }, close }: Props): JSX.Element {
+function Delete({ znode: { path } }: Props): JSX.Element {
   const [count, setCount] = useState<number | Error | undefined>(undefined);
   const recount = (): void => void get<{ znodes: number }>('count', { path }).then(({ znodes }) => setCount(znodes), setCount);
   useEffect(recount, []);
@@ -149,13 +149,13 @@ function Delete({ znode: { path }, close }: Props): JSX.Element {
   };
   const amount = typeof count === 'number' ? counted(count, 'znode') : undefined;
   return (
-    <Dialog title={`Delete ${path}`} verb={amount && `Delete ${amount}`} act={remove} onClose={close}>
+    <Dialog title={`Delete ${path}`} verb={amount && `Delete ${amount}`} act={remove}>
       <p>{count instanceof Error ? sentence(count) : amount ? `This deletes ${amount} for good. An export keeps a copy.` : 'Counting…'}</p>
     </Dialog>
   );
 }
 
-function Import({ znode, close }: Props): JSX.Element {
+function Import({ znode }: Props): JSX.Element {
   const [path, setPath] = useState(znode.path);
   const [file, setFile] = useState<File | undefined>(undefined);
   const [plan, setPlan] = useState<(Imported & { readonly path: string; readonly file: File; readonly subtree: unknown }) | undefined>(
@@ -174,7 +174,7 @@ function Import({ znode, close }: Props): JSX.Element {
     return true;
   };
   return (
-    <Dialog title="Import a subtree" verb={isPlanned ? 'Import' : 'Compare'} act={act} onClose={close}>
+    <Dialog title="Import a subtree" verb={isPlanned ? 'Import' : 'Compare'} act={act}>
       <label>
         File of an export{' '}
         <input type="file" accept=".json,application/json" onChange={({ currentTarget }) => setFile(currentTarget.files?.[0])} />

@@ -5,10 +5,11 @@
 import { joinPath, parentOf } from '@quorate/protocol';
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Children, Znode, ZnodeStat } from '../../src/answers.js';
+import type { Children, Znode, ZnodeStat } from '../../src/answers/tree.js';
+import { linkTo } from './address.js';
 import { get, usePoll } from './api.js';
 import { asHex, asJson, asText, fromBase64 } from './data-forms.js';
-import { Badge, linkTo, PathLink, SessionLink, Trouble, When } from './parts.js';
+import { Badge, PathLink, SessionLink, Trouble, When } from './parts.js';
 import { TreeActions } from './tree-actions.js';
 import { counted, localTime, size } from './words.js';
 

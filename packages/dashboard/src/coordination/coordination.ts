@@ -3,7 +3,7 @@ import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, joinPath, parentOf } from '@quorate/protocol';
 import { isHash, PAUSED, speltName, storedName } from '@quorate/recipes/internal';
 import type { SessionsReport } from '@quorate/server/internal';
-import type { Coordination, Gap, Job, Line, Queue, Topic, Value } from '../answers.js';
+import type { Coordination, Gap, Job, Line, Queue, Topic, Value } from '../answers/coordination.js';
 import type { Reader } from '../reader.js';
 import { textIn } from './fields.js';
 import { readJob, withRequests } from './jobs.js';

@@ -13,7 +13,7 @@ import {
   shownZone,
   speltName,
 } from '@quorate/recipes/internal';
-import type { Job, JobDetail, JobRun, Skip } from '../answers.js';
+import type { Job, JobDetail, JobRun, Skip } from '../answers/coordination.js';
 import type { Reader } from '../reader.js';
 import { instanceIn, listIn, numberIn, STACK_LENGTH_MAX, textIn, timeIn } from './fields.js';
 

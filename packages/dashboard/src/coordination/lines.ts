@@ -1,7 +1,7 @@
 /** Reads who holds a lock or leads an election, and who waits. */
 import { formatSessionId, joinPath } from '@quorate/protocol';
 import { countHolders } from '@quorate/recipes/internal';
-import type { Contender, Line } from '../answers.js';
+import type { Contender, Line } from '../answers/coordination.js';
 import type { Reader } from '../reader.js';
 import { textIn } from './fields.js';
 import { type LineMember, parseMember } from './names.js';

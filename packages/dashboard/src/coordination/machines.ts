@@ -5,7 +5,7 @@ import { ZnodeLayout } from '@quorate/machine/internal';
 import { formatSessionId, joinPath, pathFault } from '@quorate/protocol';
 import { childrenEver } from '@quorate/protocol/internal';
 import { fieldsOf } from '@quorate/recipes/internal';
-import type { Machine, Replica } from '../answers.js';
+import type { Machine, Replica } from '../answers/coordination.js';
 import type { Reader } from '../reader.js';
 import { numberIn, textIn } from './fields.js';
 

@@ -2,7 +2,8 @@
 import { inBatches } from '@quorate/client/internal';
 import { formatSessionId, joinPath, pathFault } from '@quorate/protocol';
 import { decodeMemberRecord, decodeOwnerRecord, MEMBERS, PARTITIONS } from '@quorate/recipes/internal';
-import type { Participant, PartitionGroup } from '../answers.js';
+import type { PartitionGroup } from '../answers/coordination.js';
+import type { Participant } from '../answers/queues.js';
 import type { Reader } from '../reader.js';
 import { instanceIn, textIn } from './fields.js';
 import { parseMember } from './names.js';

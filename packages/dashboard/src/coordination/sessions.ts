@@ -1,7 +1,8 @@
 /** Finds what each session owns, from the server's list and from the znodes that were read. */
 import { parentOf } from '@quorate/protocol';
 import type { SessionsReport } from '@quorate/server/internal';
-import type { Coordination, Participant, Session } from '../answers.js';
+import type { Coordination, Session } from '../answers/coordination.js';
+import type { Participant } from '../answers/queues.js';
 
 /** The number of ephemerals that are named for a session. */
 const OWNED_MAX = 20;

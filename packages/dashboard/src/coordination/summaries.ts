@@ -4,7 +4,7 @@
  */
 import { formatSessionId, joinPath } from '@quorate/protocol';
 import { type Fields, fieldsOf, SUMMARY_FORMAT, TASK_STATES } from '@quorate/recipes/internal';
-import type { Limit, Limiter, Summarized, Task, TaskQueue, TaskQueueDetail, TaskState } from '../answers.js';
+import type { Limit, Limiter, Summarized, Task, TaskQueue, TaskQueueDetail, TaskState } from '../answers/queues.js';
 import type { Reader } from '../reader.js';
 import { instanceIn, listIn, numberIn, STACK_LENGTH_MAX, textIn, timeIn } from './fields.js';
 

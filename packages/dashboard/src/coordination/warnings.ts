@@ -2,7 +2,9 @@
 import { inBatches } from '@quorate/client/internal';
 import { joinPath } from '@quorate/protocol';
 import { speltName } from '@quorate/recipes/internal';
-import type { Job, Summarized, TaskQueue, Warning } from '../answers.js';
+import type { Job } from '../answers/coordination.js';
+import type { Warning } from '../answers/health.js';
+import type { Summarized, TaskQueue } from '../answers/queues.js';
 import type { Reader } from '../reader.js';
 import { readJob } from './jobs.js';
 import { readLimiter, readTaskQueue } from './summaries.js';

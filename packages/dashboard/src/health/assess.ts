@@ -1,6 +1,6 @@
 /** Decides the health of an ensemble from what its servers say. It reads no clock. */
 import { describeDiskTrouble, type Presence, type ServerReport } from '@quorate/server/internal';
-import type { Health, ServerHealth, ServerState } from '../answers.js';
+import type { Health, ServerHealth, ServerState } from '../answers/health.js';
 import { mayFail } from './may-fail.js';
 import { withSids } from './name-readings.js';
 import type { Reading } from './probe.js';

@@ -2,7 +2,7 @@
 import { endsWithin, pause } from '@quorate/client/internal';
 import type { Clock, Timer } from '@quorate/ports';
 import { Journal, SAMPLE_MS, type ServerReport } from '@quorate/server/internal';
-import type { Health, History } from '../answers.js';
+import type { Health, History } from '../answers/health.js';
 import { assess, bestReport } from './assess.js';
 import type { Probes, Reading } from './probe.js';
 

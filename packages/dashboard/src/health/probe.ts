@@ -1,6 +1,6 @@
 /** The port through which the monitor learns about one server. */
 import type { Outlook, Sample, Server, ServerReport } from '@quorate/server/internal';
-import type { History } from '../answers.js';
+import type { History } from '../answers/health.js';
 
 /** The things that are known of a server at present. */
 export interface Reading {

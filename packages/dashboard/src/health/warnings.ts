@@ -1,7 +1,7 @@
 /** Says what is wrong with the servers, and what somebody at this place can do about it. */
 import { SESSION_TIMEOUT_MS } from '@quorate/client/internal';
 import type { ServerReport } from '@quorate/server/internal';
-import type { ServerHealth, Warning } from '../answers.js';
+import type { ServerHealth, Warning } from '../answers/health.js';
 import type { Reading } from './probe.js';
 
 /** A disk is short of space if its free part is below both of these. */

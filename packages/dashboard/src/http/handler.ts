@@ -6,15 +6,16 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { pipeline } from 'node:stream/promises';
 import { pieceStream } from '@quorate/connect/internal';
 import { realClock } from '@quorate/ports';
-import type { Subtree } from '../answers.js';
+import type { Access, Subtree } from '../answers/tree.js';
 import { ApiError } from '../api-error.js';
 import type { HealthMonitor } from '../health/health-monitor.js';
 import type { Inspector } from '../inspector.js';
 import { exportText } from '../tree/export-subtree.js';
+import type { ApiCall } from './api-call.js';
 import { isCrossSite, isProxiedPage } from './foreign-pages.js';
 import { FILES } from './page-files.js';
 import { readBody } from './request-body.js';
-import { type ApiCall, changes, reads } from './routes.js';
+import { changes, reads } from './routes.js';
 import { Transfers, transferOf } from './transfers.js';
 
 /** A request of `node:http` or Express, or one of Fastify. */
@@ -120,7 +121,7 @@ async function answer(host: Host, given: AnyRequest, signal: AbortSignal, takeTu
     signal,
     inspector: () => host.inspectorFor(request),
     mayInspect: () => host.mayInspect(request),
-    mayChange: () => mayChange(host, given),
+    access: () => accessOf(host, given),
   };
   const found = await route(call);
   return name === 'export' ? { status: 200, type: 'application/json', body: exportText(found as Subtree) } : json(200, found);
@@ -135,12 +136,12 @@ function checkOrigin({ hosts }: Host, { method, headers }: IncomingMessage): voi
   throw new ApiError('FORBIDDEN', `the dashboard does not answer pages of other sites${mayBeOwn ? advice : ''}`);
 }
 
-async function mayChange(host: Host, request: AnyRequest): Promise<boolean> {
+async function accessOf(host: Host, request: AnyRequest): Promise<Access> {
   try {
     await host.checkChange(request);
-    return true;
+    return { mayChange: true };
   } catch (error) {
-    if (error instanceof ApiError) return false;
+    if (error instanceof ApiError) return { mayChange: false, refusal: error.message };
     throw error;
   }
 }

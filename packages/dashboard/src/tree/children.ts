@@ -4,7 +4,7 @@
  */
 import { type Client, inBatches } from '@quorate/client/internal';
 import { joinPath, NO_ZXID, type Stat, type Zxid } from '@quorate/protocol';
-import type { Children } from '../answers.js';
+import type { Children } from '../answers/tree.js';
 import { ApiError, badRequest } from '../api-error.js';
 import { type Reader, SHORT_LIST_MAX } from '../reader.js';
 import { statOf } from './znodes.js';

@@ -3,7 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { type Client, inBatches, unless } from '@quorate/client/internal';
 import { type Acl, childrenEver, isZooKeeperError, joinPath, Permission, TextSet } from '@quorate/protocol/internal';
 import { maskDigests } from '@quorate/server/internal';
-import type { AclEntry, ExportedZnode, Subtree } from '../answers.js';
+import type { AclEntry, ExportedZnode, Subtree } from '../answers/tree.js';
 import { ApiError } from '../api-error.js';
 import { allowsTtls, readLifetime } from './lifetimes.js';
 import { shortKey } from './short-key.js';

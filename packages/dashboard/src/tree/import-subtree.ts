@@ -6,7 +6,7 @@
 import { type Client, inBatches, unless } from '@quorate/client/internal';
 import { parentOf } from '@quorate/protocol';
 import { childrenEver } from '@quorate/protocol/internal';
-import type { Imported } from '../answers.js';
+import type { Imported } from '../answers/tree.js';
 import { ApiError, badRequest } from '../api-error.js';
 import { Rehearsal, type Write } from './rehearsal.js';
 import { checkSteps, raiseSequence, type Sequence } from './sequences.js';

@@ -2,7 +2,7 @@
 import type { Client, VersionOptions } from '@quorate/client/internal';
 import { type Acl, formatSessionId, formatZxid, isWellFormed, joinPath, permissionLetters, type Stat } from '@quorate/protocol/internal';
 import { maskDigests } from '@quorate/server/internal';
-import type { AclEntry, Znode, ZnodeStat } from '../answers.js';
+import type { AclEntry, Znode, ZnodeStat } from '../answers/tree.js';
 import { ApiError, badRequest } from '../api-error.js';
 import type { Reader } from '../reader.js';
 

@@ -1,0 +1,85 @@
+/** The answers of the API about znodes. */
+
+export interface Access {
+  readonly mayChange: boolean;
+  /** The reason why the caller may change nothing, with the way to allow it. */
+  readonly refusal?: string | undefined;
+}
+
+export interface Znode {
+  readonly path: string;
+  readonly stat: ZnodeStat;
+  readonly acl: readonly AclEntry[];
+  /** The data in Base64, unless the caller already has that of this `mzxid`. */
+  readonly base64?: string | undefined;
+  /** True if the data is null, as Java's clients can write it. It comes with `base64`. */
+  readonly isNull?: boolean | undefined;
+}
+
+/** A Stat whose zxids and session are hexadecimal. */
+export interface ZnodeStat {
+  readonly czxid: string;
+  readonly mzxid: string;
+  readonly pzxid: string;
+  readonly ctime: number;
+  readonly mtime: number;
+  readonly version: number;
+  readonly cversion: number;
+  readonly aversion: number;
+  readonly ephemeralOwner: string | null;
+  readonly dataLength: number;
+  readonly numChildren: number;
+}
+
+export interface AclEntry {
+  readonly scheme: string;
+  readonly id: string;
+  /** Letters of `cdrwa`. */
+  readonly permissions: string;
+}
+
+export interface Children {
+  readonly count: number;
+  /** The names, with null for the Stat of a child that may not be read. */
+  readonly children: readonly { readonly name: string; readonly stat: ZnodeStat | null }[];
+  /** The cursor of the next page; null on the last. */
+  readonly next: string | null;
+}
+
+export interface Subtree {
+  readonly format: 1;
+  /** The znodes, parents first. `/` is the top of the subtree. */
+  readonly znodes: readonly ExportedZnode[];
+  /**
+   * The paths whose data is null and not empty. An export without the list does not tell the two
+   * apart.
+   */
+  readonly nullData?: readonly string[] | undefined;
+  /** The next sequential number of each znode that has had more children than the export has. */
+  readonly sequences?: readonly { readonly path: string; readonly next: number }[] | undefined;
+  /** The containers, and the znodes with a TTL. */
+  readonly lifetimes?:
+    | readonly { readonly path: string; readonly isContainer?: true | undefined; readonly ttlMs?: number | undefined }[]
+    | undefined;
+  /** True if the servers allow a TTL, and do not tell which znodes have one. */
+  readonly hidesTtls?: true | undefined;
+  /** The number of ephemerals, which are left out. */
+  readonly ephemerals?: number | undefined;
+  /** The znodes that are left out, with everything below them, because of their ACL. */
+  readonly unreadable?: readonly string[] | undefined;
+}
+
+export interface ExportedZnode {
+  readonly path: string;
+  readonly text?: string | undefined;
+  readonly base64?: string | undefined;
+  /** Absent if the znode is open to all. */
+  readonly acl?: readonly AclEntry[] | undefined;
+}
+
+/** The numbers of znodes by what an import does to them. */
+export interface Imported {
+  readonly created: number;
+  readonly changed: number;
+  readonly unchanged: number;
+}

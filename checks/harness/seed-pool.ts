@@ -1,6 +1,9 @@
 /** Plays the seeds of a campaign in child processes, on the source as it is or with a mutant. */
+import { availableParallelism } from 'node:os';
+import type { ParseArgsOptionsConfig } from 'node:util';
 import type { Violation } from '@quorate/testkit';
 import { bundle, inTemporaryFolder } from './bundle.ts';
+import { whole } from './command-line.ts';
 import type { Mutant } from './mutant.ts';
 import { serveChildren } from './serve-children.ts';
 
@@ -11,6 +14,20 @@ export interface SeedRange {
   readonly jobs: number;
   /** Only the multiples of this number are played; 1 when absent. */
   readonly stride?: number;
+}
+
+/** The options that every campaign takes, for `parseArgs`. */
+export const CAMPAIGN_OPTIONS = {
+  seeds: { type: 'string', default: '200' },
+  from: { type: 'string', default: '1' },
+  jobs: { type: 'string', default: String(availableParallelism()) },
+  seed: { type: 'string' },
+  mutants: { type: 'boolean', default: false },
+} as const satisfies ParseArgsOptionsConfig;
+
+/** Parses the values of those options. @throws RangeError if one is not a fitting number. */
+export function seedRange({ from, seeds, jobs }: Record<'from' | 'seeds' | 'jobs', string>): SeedRange {
+  return { from: whole('from', from, 0), count: whole('seeds', seeds, 1), jobs: whole('jobs', jobs, 1) };
 }
 
 interface Played {

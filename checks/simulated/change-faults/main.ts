@@ -9,11 +9,10 @@
  *
  * A campaign of 2,000 seeds or more also fails if one of the rare events has never happened.
  */
-import { availableParallelism } from 'node:os';
 import { isDeepStrictEqual, parseArgs } from 'node:util';
 import { command, whole } from '../../harness/command-line.ts';
 import { StaleMutants } from '../../harness/patch.ts';
-import { findMutants, playSeeds, type SeedRange } from '../../harness/seed-pool.ts';
+import { CAMPAIGN_OPTIONS, findMutants, playSeeds, type SeedRange, seedRange } from '../../harness/seed-pool.ts';
 import { MUTANTS } from './mutants.ts';
 import { SITUATIONS } from './situations.ts';
 import { playChanges } from './trial.ts';
@@ -28,17 +27,9 @@ const MUTANT_SEEDS = 1_000;
 const SEEDS_FOR_COVERAGE = 2_000;
 
 await command(async () => {
-  const { values } = parseArgs({
-    options: {
-      seeds: { type: 'string', default: '200' },
-      from: { type: 'string', default: '1' },
-      jobs: { type: 'string', default: String(availableParallelism()) },
-      seed: { type: 'string' },
-      mutants: { type: 'boolean', default: false },
-    },
-  });
+  const { values } = parseArgs({ options: CAMPAIGN_OPTIONS });
   if (values.seed !== undefined) return showSeed(whole('seed', values.seed, 0));
-  const range = { from: whole('from', values.from, 0), count: whole('seeds', values.seeds, 1), jobs: whole('jobs', values.jobs, 1) };
+  const range = seedRange(values);
   return values.mutants ? findMutants(WORKER, MUTANTS, { ...range, count: MUTANT_SEEDS }, playChanges) : runCampaign(range);
 }, StaleMutants);
 

@@ -9,13 +9,13 @@
  *     --mutants             injects known faults, each of which must be found within 300 seeds
  */
 import { writeFileSync } from 'node:fs';
-import { availableParallelism, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { picture } from '@quorate/testkit';
 import { command, whole } from '../../harness/command-line.ts';
 import { StaleMutants } from '../../harness/patch.ts';
-import { findMutants, playSeeds, type SeedRange } from '../../harness/seed-pool.ts';
+import { CAMPAIGN_OPTIONS, findMutants, playSeeds, type SeedRange, seedRange } from '../../harness/seed-pool.ts';
 import { drawHistory, play, SICK_EVERY, shrink } from './history.ts';
 import { MUTANTS } from './mutants.ts';
 import type { Summary } from './worker.ts';
@@ -27,23 +27,10 @@ const MUTANT_SEEDS = 300;
 
 await command(async () => {
   const { values } = parseArgs({
-    options: {
-      seeds: { type: 'string', default: '200' },
-      from: { type: 'string', default: '1' },
-      jobs: { type: 'string', default: String(availableParallelism()) },
-      seed: { type: 'string' },
-      sick: { type: 'boolean', default: false },
-      shrink: { type: 'boolean', default: false },
-      mutants: { type: 'boolean', default: false },
-    },
+    options: { ...CAMPAIGN_OPTIONS, sick: { type: 'boolean', default: false }, shrink: { type: 'boolean', default: false } },
   });
   if (values.seed !== undefined) return showSeed(whole('seed', values.seed, 0), values.shrink);
-  const range = {
-    from: whole('from', values.from, 0),
-    count: whole('seeds', values.seeds, 1),
-    jobs: whole('jobs', values.jobs, 1),
-    stride: values.sick ? SICK_EVERY : 1,
-  };
+  const range = { ...seedRange(values), stride: values.sick ? SICK_EVERY : 1 };
   if (!values.mutants) return runCampaign(range);
   return findMutants(WORKER, MUTANTS, { ...range, count: MUTANT_SEEDS }, (seed) => play(drawHistory(seed)));
 }, StaleMutants);

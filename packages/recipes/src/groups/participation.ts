@@ -15,6 +15,8 @@ import { type Share, shareOf } from './partition-shares.js';
 import { Roster } from './roster.js';
 import { vacantId } from './vacant-id.js';
 
+const BEGINS_ANEW = 'begins anew, because the last member with another list has left';
+
 export interface ParticipationOptions extends ClaimOptions {
   /** Undefined if the member chooses its id. */
   readonly id: string | undefined;
@@ -184,7 +186,7 @@ export class Participation {
   async #beginAnew(): Promise<void> {
     const { client, list, log } = this.#options;
     const { signal } = this.#stop;
-    log('info', { path: list.path }, `the work on ${list.path} begins anew, because the last member with another list has left`);
+    log('info', { path: list.path }, `the work on ${list.path} ${BEGINS_ANEW}`);
     for (const work of await stepByStep(client.clock, this.#releaseAll())) await untilAborted(work, signal);
     throwIfAborted(signal);
     this.#listInUse.acceptKeys();
@@ -196,7 +198,7 @@ export class Participation {
     const signals: AbortSignal[] = [];
     for (const claim of this.claims) {
       if (claim.owned !== undefined) signals.push(claim.owned.signal);
-      yield claim.release('begins anew, because the last member with another list has left');
+      yield claim.release(BEGINS_ANEW);
     }
     return signals;
   }

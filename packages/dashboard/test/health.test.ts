@@ -253,3 +253,55 @@ test.each([
   expect(statesOf(health)).toBe(`${states} following following leading`);
   expect(health.warnings.map(({ text }) => text).join()).toMatch('a:2181 runs, but');
 });
+
+const dead = (address: string): Reading => ({ sid: undefined, address, state: 'unreachable', problem: `refused at ${address}` });
+
+/** Assesses five voters, of which 1 to 3 answer at `a:1`, `a:2` and `a:3`. */
+function withThreeUp(hosts: string, synchronized: readonly number[], others: readonly Reading[]): ReturnType<typeof assess> {
+  const report = {
+    voters: [1, 2, 3, 4, 5],
+    synchronized,
+    addresses: Object.fromEntries([...hosts].map((host, index) => [index + 1, host])),
+  };
+  return assess([...[1, 2, 3].map((sid) => ({ ...serving(sid, report), address: `a:${sid}` })), ...others], undefined);
+}
+
+test.each<[string, string, Reading[], string, string[]]>([
+  ['is named by its host', 'aaaab', [dead('b:5')], 'b:5', []],
+  ['is named as the only one that the leader misses', 'aaaaa', [dead('a:5')], 'a:5', []],
+  ['is named if the configuration has other names for all hosts', 'vwxyz', [dead('a:5')], 'a:5', []],
+  [
+    'is named once if the configuration has its address too',
+    'vwxyz',
+    [dead('a:5'), { ...dead('z:5'), sid: 5, isLearned: true }],
+    'a:5',
+    [],
+  ],
+  ['gets no address of a foreign host', 'aaaab', [dead('old:5')], 'b', ['old:5']],
+  ['gets neither of two addresses', 'aaaab', [dead('b:5'), dead('b:6')], 'b', ['b:5', 'b:6']],
+  ['keeps the address that it has in the connect string', 'vwxyz', [dead('old:5'), { ...dead('a:5'), sid: 5 }], 'a:5', ['old:5']],
+])('a server that has never answered %s', (_, hosts, readings, name, strays) => {
+  const { servers, warnings } = withThreeUp(hosts, [1, 2, 3, 4], readings);
+  expect(servers[4]).toMatchObject({ name, state: 'down' });
+  const expected = [...strays.map((address) => `${address} does not answer: refused at ${address}.`), `${name} is down.`];
+  expect(warnings.map(({ text }) => text)).toEqual(expected);
+});
+
+test('two servers of one host that have never answered get one warning each, and both reasons', () => {
+  const { servers, warnings } = withThreeUp('aaaaa', [1, 2, 3], [dead('a:4'), dead('a:5')]);
+  expect(warnings.slice(1).map(({ text }) => text)).toEqual(['Server 4 is down.', 'Server 5 is down.']);
+  expect(servers[4]?.problem).toBe('refused at a:4, or refused at a:5');
+});
+
+test('a wrong port of a server that follows keeps its warning', () => {
+  const { servers, warnings } = withThreeUp('aaaab', [1, 2, 3, 4, 5], [dead('b:55')]);
+  expect([servers[4], warnings]).toMatchObject([{ name: 'b', state: 'following' }, [{ text: 'b:55 does not answer: refused at b:55.' }]]);
+});
+
+test('a frozen server has the reason why it lags, and a slow one has none', () => {
+  const leader = serving(1, { learners: [learner(2, 90_000), learner(3, 0)] });
+  expect(assess([leader, serving(2), { sid: 3, state: 'silent' }], undefined).servers.slice(1)).toMatchObject([
+    { state: 'lagging', problem: undefined },
+    { state: 'lagging', problem: 'it has stopped answering' },
+  ]);
+});

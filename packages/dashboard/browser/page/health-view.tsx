@@ -113,7 +113,7 @@ function summary(health: Health): string {
 }
 
 function ServerCard({
-  server: { sid, name, address, isLocal, votes, state, problem, behind, syncMs, connections, disk },
+  server: { sid, name, address, isLocal, votes, state, problem, behind, syncMs, connections, disk, slowDisk },
   isService,
 }: {
   readonly server: ServerHealth;
@@ -125,7 +125,9 @@ function ServerCard({
   const facts = [
     state === 'left' && 'It was shut down in good order.',
     problem && (state === 'down' && !isLocal ? `No reply: ${problem}` : problem),
-    behind !== undefined && (behind === 0 ? 'up to date' : `${counted(behind, 'txn')} behind`),
+    slowDisk && `slow disk: ${slowDisk}`,
+    // Without writes, even a frozen server has acknowledged everything.
+    behind !== undefined && (behind === 0 ? state === 'following' && 'up to date' : `${counted(behind, 'txn')} behind`),
     syncMs !== undefined && `syncs in ${syncMs.toFixed(syncMs < 10 ? 1 : 0)} ms`,
     typeof connections === 'number' && counted(connections, 'connection'),
   ];

@@ -31,9 +31,12 @@ export interface ServerHealth {
   readonly isLocal: boolean;
   readonly votes: boolean;
   readonly state: ServerState;
-  /** The reason why it is down or cannot vote, if that is known. */
+  /** The reason why it is down, lags or cannot vote, if that is known. */
   readonly problem?: string | undefined;
-  /** The number of txns that it has not acknowledged. Only the leader knows it. */
+  /**
+   * The number of txns that it has not acknowledged, which only the leader knows. Without
+   * writes, it stays 0 even if the server is frozen.
+   */
   readonly behind?: number | undefined;
   /** The time that it took to catch up with the leader. */
   readonly syncMs?: number | undefined;

@@ -37,7 +37,7 @@ export function assess(given: readonly Reading[], former: ServerReport | undefin
       isLocal: reading?.isLocal === true,
       votes,
       state,
-      problem: state === 'down' || state === 'looking' ? (presence?.problem ?? reading?.problem) : undefined,
+      problem: problemOf(sid, state, readings, presence),
       behind: serving?.learners?.find((learner) => learner.sid === sid)?.behind,
       syncMs: reading?.syncMs,
       connections: reading?.report?.connections,
@@ -64,6 +64,14 @@ function stateOfUnread(unnamed: readonly Reading[], unreadCount: number): Server
   const running = unnamed.filter(({ state, address }) => state === 'looking' && address !== undefined).length;
   if (running === 0) return 'down';
   return running >= unreadCount ? 'looking' : 'unknown';
+}
+
+function problemOf(sid: number, state: ServerState, readings: readonly Reading[], presence: Presence | undefined): string | undefined {
+  const reading = readingOf(readings, sid);
+  if (state === 'lagging' && reading?.state === 'silent') return 'it has stopped answering';
+  if (state !== 'down' && state !== 'looking') return undefined;
+  const possible = readings.flatMap(({ candidates, problem, address }) => (candidates?.includes(sid) ? [problem ?? address] : []));
+  return presence?.problem ?? reading?.problem ?? (possible.join(', or ') || undefined);
 }
 
 function readingOf(readings: readonly Reading[], sid: number): Reading | undefined {

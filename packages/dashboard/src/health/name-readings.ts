@@ -1,17 +1,45 @@
-/** Finds out which member runs at an address. A server without a leader does not say that. */
-import { hostPort } from '@quorate/protocol/internal';
+/** Finds out which member is at an address. A server that is down or has no leader does not say. */
+import { hasSameItems, hostPort } from '@quorate/protocol/internal';
 import type { ServerReport } from '@quorate/server/internal';
 import type { Reading } from './probe.js';
 
-/** Gives each server that runs without a leader its sid, if only one member can be meant. */
-export function withSids(readings: readonly Reading[], report: ServerReport | undefined): readonly Reading[] {
-  if (report === undefined) return readings;
-  const unread = [...report.voters, ...report.observers].filter((sid) => !readings.some((reading) => reading.sid === sid));
-  return readings.map((reading) => {
-    const { sid, state, address } = reading;
-    if (sid !== undefined || state !== 'looking' || address === undefined) return reading;
-    const port = Number(address.split(':').at(-1));
-    const candidates = unread.length === 1 ? unread : unread.filter((one) => hostPort(report.addresses?.[one] ?? '', port) === address);
+/** Gives each such server its sid if only one member can be meant, or else perhaps `candidates`. */
+export function withSids(given: readonly Reading[], report: ServerReport | undefined): readonly Reading[] {
+  if (report === undefined) return given;
+  // A server that runs has a better claim to a sid than an address at which nobody answers.
+  const readings = given.map((reading) => {
+    const candidates = reading.state === 'looking' ? candidatesFor(reading, given, report) : [];
     return candidates.length === 1 ? { ...reading, sid: candidates[0] } : reading;
   });
+  const claims = readings.map((reading) => (reading.state === 'unreachable' ? candidatesFor(reading, readings, report) : []));
+  return readings.map((reading, index) => {
+    const candidates = claims[index] ?? [];
+    // If the numbers differ, an address is wrong, or the address of a member is missing.
+    if (claims.filter((claim) => hasSameItems(claim, candidates)).length !== candidates.length) return reading;
+    return candidates.length === 1 ? { ...reading, sid: candidates[0] } : { ...reading, candidates };
+  });
+}
+
+/** Returns the members that may be at the address of a reading without a sid. */
+function candidatesFor({ sid, state, address }: Reading, readings: readonly Reading[], report: ServerReport): number[] {
+  if (sid !== undefined || address === undefined) return [];
+  // The connect string may have another name for an address that the configuration has given.
+  const isTaken = (member: number): boolean =>
+    readings.some((other) => other.sid === member && !(other.isLearned && other.state === state));
+  const free = [...report.voters, ...report.observers].filter(
+    (member) => !isTaken(member) && (state === 'looking' || !isConnected(member, report)),
+  );
+  const atHost = free.filter((member) => isAtHost(address, member, report));
+  if (atHost.length > 0) return atHost;
+  // If the connect string names all others as the configuration does, this address is a stray one.
+  const isStray = readings.every(({ sid, address = '' }) => sid === undefined || isAtHost(address, sid, report));
+  return state === 'unreachable' && isStray ? [] : free;
+}
+
+function isConnected(sid: number, { synchronized, learners = [] }: ServerReport): boolean {
+  return synchronized.includes(sid) || learners.some((learner) => learner.sid === sid);
+}
+
+function isAtHost(address: string, sid: number, { addresses }: ServerReport): boolean {
+  return hostPort(addresses?.[sid] ?? '', Number(address.split(':').at(-1))) === address;
 }

@@ -6,7 +6,11 @@ import type { History } from '../answers/health.js';
 export interface Reading {
   /** Undefined until the server has said it, or the configuration has. */
   readonly sid: number | undefined;
+  /** Without a sid: the members that are missing at as many addresses, of which this is one. */
+  readonly candidates?: readonly number[] | undefined;
   readonly address?: string | undefined;
+  /** True if the address comes from the configuration, and not from the connect string. */
+  readonly isLearned?: boolean | undefined;
   /**
    * - `serving`: it has answered, and has a leader.
    * - `looking`: it runs, but has no leader.

@@ -84,7 +84,7 @@ export class SessionProbe implements Probe {
   get #seen(): Reading {
     const { connector, clock } = this.#blueprint;
     const server = addressAt(connector, this.#index);
-    const known = { sid: this.sid, address: server && hostPort(server.host, server.port) };
+    const known = { sid: this.sid, address: server && hostPort(server.host, server.port), isLearned: this.#index >= connector.servers };
     if (clock.now() - (this.#unansweredSinceMs ?? Infinity) > SILENT_MS) return { ...known, state: 'silent' };
     if (this.#answer !== undefined) return { ...known, ...this.#answer, state: 'serving' };
     const problem = this.#problem ?? this.#client?.disconnectReason?.message;

@@ -67,10 +67,13 @@ function toleranceWarnings({ voters: { length }, groups }: ServerReport, { readi
 }
 
 /** Returns the warnings about addresses that were given, and at which nobody answers. */
-function addressWarnings({ readings, serving }: Findings): Warning[] {
+function addressWarnings({ readings, serving, servers }: Findings): Warning[] {
+  const isDown = (sid: number): boolean => servers.some((server) => server.sid === sid && server.state === 'down');
+  // With a leader, each member that is down has a warning of its own.
+  const isMember = ({ sid, candidates }: Reading): boolean => sid !== undefined || candidates?.every(isDown) === true;
   return readings
     .filter(({ state, isLocal }) => (state === 'silent' || state === 'unreachable') && isLocal !== true)
-    .filter(({ sid, address }) => serving === undefined || (sid === undefined && address !== undefined))
+    .filter((reading) => serving === undefined || (!isMember(reading) && reading.address !== undefined))
     .map(({ address = 'The server', problem }) => ({
       text: `${address} does not answer${problem ? `: ${problem}` : ''}.`,
       advice: 'Check that it runs, and that this address reaches its client port.',

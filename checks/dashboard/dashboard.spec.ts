@@ -1,6 +1,9 @@
 /**
- * Uses the dashboard in Chromium, in each way to reach it. The tests run at the same time, because
- * they mostly wait for the page's next poll. They take Vitest's options, and two variables:
+ * Uses the dashboard in Chromium. dashboard.spec.ts tours all views on each kind of host, with
+ * tests that run at the same time, because they mostly wait for the page's next poll. ways.spec.ts
+ * adds `{ join }`, logins, TLS and ACLs. Each other file tests one part of the page.
+ *
+ * The check takes Vitest's options, such as the name of a file, and two variables:
  *
  *     SCREENSHOTS=FOLDER  also takes a screenshot of each view
  *     CHROMIUM=PATH       the browser; /usr/bin/chromium by default

@@ -1,7 +1,7 @@
 /** The browser, the programs and the servers that the tests of the page share. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { launchBrowser, STEP_TIMEOUT_MS } from '../harness/browser.ts';
 import { bundle } from '../harness/bundle.ts';
 import { test as base } from '../harness/fixtures.ts';
@@ -46,12 +46,18 @@ export async function killAll(servers: readonly ServerProcess[]): Promise<void> 
 }
 
 /** Opens a page for some work, which fails if the page has an error or breaks its own policy. */
-export async function inPage(browser: Browser, name: string, work: (page: Page, shoot: Shoot) => Promise<void>): Promise<void> {
+export async function inPage(
+  browser: Browser,
+  name: string,
+  work: (page: Page, shoot: Shoot) => Promise<void>,
+  options?: BrowserContextOptions,
+): Promise<void> {
   const [username = '', password = ''] = SUPER_PROOF.split(':');
   const context = await browser.newContext({
     viewport: { width: 1280, height: 720 },
     httpCredentials: { username, password },
     ignoreHTTPSErrors: true,
+    ...options,
   });
   context.setDefaultTimeout(STEP_TIMEOUT_MS);
   const page = await context.newPage();

@@ -16,7 +16,6 @@ export async function checkTreeChanges(visit: Visit, { client }: Shop, shoot: (n
   await client.setData('/draft', 'one\r\ntwo\r\n');
 
   await visit.goTo('/draft');
-  // Until then, the buttons are those of the znode before.
   await visit.sees(visit.region('Znode'), /one\s+two/);
   await visit.press('Edit…');
   await dialog.getByLabel('New data').fill('one\nthree\n');
@@ -29,6 +28,7 @@ export async function checkTreeChanges(visit: Visit, { client }: Shop, shoot: (n
   await visit.sees(visit.region('Difference'), /− theirs\s+\+ three/);
   await shoot('edit');
   await visit.press('Save');
+  await visit.press('Save anyway');
   await dialog.waitFor({ state: 'detached' });
   assert.equal(await read('/draft'), 'one\r\nthree\r\n');
 
@@ -40,6 +40,7 @@ export async function checkTreeChanges(visit: Visit, { client }: Shop, shoot: (n
   await visit.press('Delete 3 znodes');
   await visit.sees(dialog.getByRole('alert'), 'nothing was deleted');
   await visit.press('Delete 4 znodes');
+  await visit.press('Delete anyway');
   await visit.sees(visit.region('Children'), 'zookeeper');
   await client.sync();
   assert.equal(await client.exists('/draft'), undefined);

@@ -33,10 +33,17 @@ export async function inFastify(coordinator: Coordinator): Promise<Served> {
 }
 
 /** @param program the bundle of the `quorate` command. */
-export async function byCommand(program: string, hosts: string): Promise<Served> {
-  const child = spawn(process.execPath, [program, 'ui', hosts, '--allow-changes'], { stdio: ['ignore', 'pipe', 'inherit'] });
+export async function byCommand(program: string, hosts: string, options = ['--allow-changes']): Promise<Served> {
+  const child = spawn(process.execPath, [program, 'ui', hosts, ...options], { stdio: ['ignore', 'pipe', 'inherit'] });
   const stop = (): void => void child.kill();
   process.on('exit', stop);
+  const ended = once(child, 'exit');
   const [line] = await once(child.stdout, 'data');
-  return { url: String(line).trim(), [Symbol.asyncDispose]: async () => stop() };
+  return {
+    url: String(line).trim(),
+    [Symbol.asyncDispose]: async () => {
+      stop();
+      await ended;
+    },
+  };
 }

@@ -94,11 +94,7 @@ export async function checkViews(visit: Visit, { client, culprit }: Shop, shoot:
 export async function checkKeyboardAndPhone(visit: Visit, shoot: (name: string) => Promise<void>): Promise<void> {
   const { page } = visit;
   const tabTo = async (text: string): Promise<void> => {
-    const isFocused = async (): Promise<boolean> => (await page.locator(':focus').allInnerTexts())[0] === text;
-    for (let presses = 0; !(await isFocused()); presses++) {
-      assert.ok(presses < 40, `the keyboard reaches ${text}`);
-      await page.keyboard.press('Tab');
-    }
+    await visit.tabTo(page.getByText(text, { exact: true }).locator('xpath=ancestor-or-self::*[self::a or self::button]').first());
     await page.keyboard.press('Enter');
   };
   const size = page.viewportSize() ?? { width: 0, height: 0 };

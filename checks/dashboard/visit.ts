@@ -1,5 +1,8 @@
 /** The steps of a visitor, by the roles and names that a screen reader would announce. */
+import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';
+
+const TABS_MAX = 100;
 
 export class Visit {
   readonly page: Page;
@@ -17,6 +20,28 @@ export class Visit {
 
   press(name: string, within: Page | Locator = this.page): Promise<void> {
     return within.getByRole('button', { name, exact: true }).click();
+  }
+
+  /** Reaches an element by Tab alone. */
+  async tabTo(target: Locator): Promise<void> {
+    await target.waitFor();
+    for (let presses = 0; (await target.and(this.page.locator(':focus')).count()) === 0; presses++) {
+      assert.ok(presses < TABS_MAX, `the keyboard reaches ${target}`);
+      await this.page.keyboard.press('Tab');
+    }
+  }
+
+  /** Presses a button by the keyboard alone. */
+  async key(name: string, within: Page | Locator = this.page): Promise<void> {
+    await this.tabTo(within.getByRole('button', { name, exact: true }));
+    await this.page.keyboard.press('Enter');
+  }
+
+  /** Replaces the text of a field by the keyboard alone. */
+  async type(label: string, text: string): Promise<void> {
+    await this.tabTo(this.page.getByLabel(label, { exact: true }));
+    await this.page.keyboard.press('ControlOrMeta+A');
+    await this.page.keyboard.insertText(text);
   }
 
   async goTo(path: string): Promise<void> {

@@ -22,6 +22,11 @@ It prints the address of the page. With a directory, an instance, a login or --a
 address contains a secret, which keeps out the other users of this computer. It runs until Ctrl-C.
 `;
 
+/** An error of the API, so that a page from an earlier start can show it. */
+const WRONG_ADDRESS = `${JSON.stringify({
+  error: { code: 'FORBIDDEN', message: 'the address of quorate ui changes at each start: open the whole address that it has printed last' },
+})}\n`;
+
 export const uiOptions = {
   ...reachOptions,
   port: { type: 'string' },
@@ -46,13 +51,13 @@ export async function ui(args: readonly string[], io: Io): Promise<ExitCode> {
   const blueprint = blueprintOf(reached);
   // The secret in the address decides who is admitted.
   const options = { allow: () => true, allowChanges: mayChange ? () => true : undefined, hosts };
-  const host = openDashboard({ blueprint: () => blueprint }, options, '--hosts');
+  const host = openDashboard({ blueprint: () => blueprint }, options, { hosts: '--hosts', allowChanges: '--allow-changes' });
   await using handler = handlerOf(host);
   const base = Buffer.from(mayChange || reached.isPrivileged ? `/${randomBytes(16).toString('hex')}/` : '/');
   const server = createServer((request, response) => {
     const given = Buffer.from(`${request.url}/`).subarray(0, base.length);
     if (given.length === base.length && timingSafeEqual(given, base)) handler(request, response);
-    else response.writeHead(403, { 'content-type': 'text/plain' }).end('open the whole address that quorate ui has printed\n');
+    else response.writeHead(403, { 'content-type': 'application/json' }).end(WRONG_ADDRESS);
   });
   await listenAt(server, '127.0.0.1', Number(port));
   io.stdout.write(`http://127.0.0.1:${(server.address() as AddressInfo).port}${base}\n`);

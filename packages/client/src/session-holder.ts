@@ -5,7 +5,15 @@
  */
 
 import { Backlog, type Clock, FULL_BACKLOG, inRootContext, type Random, realClock, realRandom } from '@quorate/ports/internal';
-import { type AuthRequest, checkOptionsObject, checkSignal, encodeUtf8, FRAME_BYTES_MAX, ZooKeeperError } from '@quorate/protocol/internal';
+import {
+  type AuthRequest,
+  checkOptionsObject,
+  checkSignal,
+  encodeUtf8,
+  FRAME_BYTES_MAX,
+  ZooKeeperError,
+  type Zxid,
+} from '@quorate/protocol/internal';
 import { type CallOptions, signalOf, takes } from './calls/arguments.js';
 import { BYTES_OF } from './calls/call-memory.js';
 import { warnOfUnknown } from './calls/ignored-options.js';
@@ -155,6 +163,11 @@ export abstract class SessionHolder {
   /** @internal Treats all later calls as `asOwn` does, because no application gets this client. */
   keepAsOwn(): void {
     this.dispatch.isOwn = true;
+  }
+
+  /** @internal */
+  get lastZxidSeen(): Zxid {
+    return this.#machine.lastZxidSeen;
   }
 
   /** @internal */

@@ -42,7 +42,13 @@ const NO_ALLOW =
   'dashboard needs the option allow, because it shows all that its client may read: give { allow: (request) => isStaff(request) }, ' +
   'or { allow: () => true } if a login in front of it keeps everybody else out';
 
-const READ_ONLY = 'this dashboard is read-only: its host must give the option allowChanges, or --allow-changes';
+/** The names by which an operator knows the options. */
+interface Settings {
+  readonly hosts: string;
+  readonly allowChanges: string;
+}
+
+const OPTIONS: Settings = { hosts: 'the option hosts', allowChanges: 'the option allowChanges' };
 
 /**
  * Returns a request handler that serves the dashboard below any path. It shows what the ACLs allow
@@ -72,15 +78,11 @@ export function isHostName(host: string): boolean {
   return /^[\w.-]+$/.test(host) || isIP(host) !== 0;
 }
 
-/**
- * Returns the host behind the handler. It opens no session before the first request.
- *
- * @param setting the name by which the operator knows `hosts`.
- */
+/** Returns the host behind the handler. It opens no session before the first request. */
 export function openDashboard(
   inspection: Inspection,
   { allow, allowChanges, hosts }: Partial<DashboardOptions>,
-  setting = 'the option hosts',
+  settings = OPTIONS,
 ): Host & { readonly monitor: HealthMonitor } {
   const { blueprint } = inspection;
   const monitor = new HealthMonitor(new SessionProbes(blueprint), blueprint().clock);
@@ -102,17 +104,22 @@ export function openDashboard(
   onAbort(inspection.ended, () => void close());
   return {
     monitor,
-    hosts: { names: hosts ?? [], setting },
+    hosts: { names: hosts ?? [], setting: settings.hosts },
     async checkRequest(given) {
       const request = rawOf(given);
       if ((hosts !== undefined || isLoopback(request)) && !namesKnownHost(request.headers, names))
-        throw new ApiError('FORBIDDEN', `the Host header does not name this server: use its IP address, or add the name to ${setting}`);
+        throw new ApiError(
+          'FORBIDDEN',
+          `the Host header does not name this server: use its IP address, or add the name to ${settings.hosts}`,
+        );
       if ((await allow?.(given)) !== true) throw new ApiError('FORBIDDEN', 'the host does not allow this caller to see the dashboard');
       checkOpen();
     },
     async checkChange(request) {
-      if (allowChanges === undefined) throw new ApiError('FORBIDDEN', READ_ONLY);
-      if ((await allowChanges(request)) !== true) throw new ApiError('FORBIDDEN', 'the host does not allow this caller to make changes');
+      if (allowChanges === undefined)
+        throw new ApiError('FORBIDDEN', `this dashboard is read-only: to allow changes, start it with ${settings.allowChanges}`);
+      if ((await allowChanges(request)) !== true)
+        throw new ApiError('FORBIDDEN', `the host does not allow this caller to make changes: ${settings.allowChanges} decides who may`);
     },
     monitorFor: () => monitor,
     mayInspect: () => closed === undefined,

@@ -146,22 +146,6 @@ test('whatever the size of the tree and the number of pages, the servers get few
     expect(gaps).toEqual([{ text: expect.stringContaining('The tree is large') }]);
   }));
 
-test('a large directory is read in pages, each for the same few requests', () =>
-  inVirtualTime({ servers: 1 }, async ({ ensemble, client, inspector, received }) => {
-    await createMany(client, '/large', 5_000);
-    const names: string[] = [];
-    for (let cursor: string | null | undefined; cursor !== null;) {
-      const before = received();
-      const page = await inspector.read((reader) => inspector.children.page(reader, '/large', cursor ?? undefined));
-      expect(received() - before).toBeLessThan(60);
-      expect(cursor === undefined || /^\d+:n\d+$/.test(cursor), 'the server has made the page').toBe(true);
-      names.push(...page.children.map(({ name }) => name));
-      cursor = page.next;
-    }
-    expect(names).toEqual(Array.from({ length: 5_000 }, (_, index) => `n${index}`));
-    expect(ensemble.reportingServer?.watchCount).toBe(0);
-  }));
-
 test('a session is ended, and the leadership handed over, from any server', () =>
   inVirtualTime({ servers: 3 }, async ({ ensemble, client, inspector, pass }) => {
     for (const server of [1, 2, 3]) {

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { asJson, editable, fromBase64, toBase64 } from '../browser/page/data-forms.js';
+import { editable, fromBase64, toBase64 } from '../browser/page/data-forms.js';
+import { asJson } from '../browser/page/json-text.js';
 
 test('JSON is indented as by JSON.stringify, but keeps what that would lose', async () => {
   const values = fc.array(fc.jsonValue({ maxDepth: 4 }));
@@ -28,4 +29,16 @@ test('data that passes through the editor unchanged keeps every byte', async () 
   });
   await fc.assert(property, { numRuns: 500 });
   expect(() => editable(Uint8Array.of(0)).toBytes('0a 1')).toThrow('two hexadecimal digits');
+});
+
+test('JSON of one line is edited with indentation, and saved as one line', () => {
+  const edited = (stored: string, change: (shown: string) => string): string => {
+    const { text, toBytes } = editable(Buffer.from(stored));
+    return Buffer.from(toBytes(change(text))).toString();
+  };
+  expect(editable(Buffer.from('{"a":1}')).text).toBe('{\n  "a": 1\n}');
+  expect(edited('{"a":"x y","b":1}\r\n', (shown) => shown.replace('1', () => '"$&"'))).toBe('{"a":"x y","b":"$&"}\r\n');
+  expect(edited('{"a": 1} ', (shown) => shown)).toBe('{"a": 1} ');
+  expect(edited('{\n\t"a": 1\n}', (shown) => shown.replace('1', '2'))).toBe('{\n\t"a": 2\n}');
+  expect(edited('{"a":1}', () => 'no  JSON')).toBe('no  JSON');
 });

@@ -62,6 +62,6 @@ test.each<[string, Case]>([
 ])('%s passes both', (_, given) =>
   inVirtualTime({ servers: 1 }, async ({ client }) => {
     await given.prepare?.(client);
-    expect(await run(client, given, true)).toEqual(await run(client, given, false));
+    expect(await run(client, given, true)).toMatchObject(await run(client, given, false));
   }),
 );

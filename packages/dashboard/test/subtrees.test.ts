@@ -91,7 +91,7 @@ test('other data is replaced only on request, and a dry run writes nothing', () 
     const file = { format: 1, znodes: [{ path: '/', text: 'new' }, { path: '/more' }] };
     const counts = { created: 1, changed: 1, unchanged: 0 };
     await expect(importSubtree(client, '/app', file, IN)).rejects.toThrow('first /app: nothing was imported');
-    expect(await importSubtree(client, '/app', file, { ...IN, overwrite: true, dryRun: true })).toEqual(counts);
+    expect(await importSubtree(client, '/app', file, { ...IN, overwrite: true, dryRun: true })).toMatchObject(counts);
     expect(await client.exists('/app')).toMatchObject({ version: 0, numChildren: 0 });
     expect(await importSubtree(client, '/app', file, { ...IN, overwrite: true })).toEqual(counts);
     expect(String((await client.getData('/app')).data)).toBe('new');

@@ -7,6 +7,8 @@ export type Query = Readonly<Record<string, string | undefined>>;
 /** The time after which a read counts as failed. The host gives up on the servers before that. */
 const READ_MS_MAX = 15_000;
 
+const NO_ANSWER = 'the program that serves this page does not answer. If that is quorate ui, a new start may print a new address';
+
 export class CallError extends Error {
   /** The HTTP status; 0 if the host has not answered. */
   readonly status: number;
@@ -39,7 +41,7 @@ export async function post<T>(route: string, fields: object): Promise<T> {
 
 async function call<T>(url: URL, init: RequestInit): Promise<T> {
   const response = await fetch(url, init).catch(() => {
-    throw new CallError(0, `the program that serves this page does not answer${init.body ? '. The change may have been made' : ''}`);
+    throw new CallError(0, `${NO_ANSWER}${init.body ? '. The change may have been made' : ''}`);
   });
   // A proxy or a framework may answer instead of the dashboard.
   const body = await response.json().catch(() => undefined);

@@ -1,4 +1,5 @@
-/** The data of a znode as text, JSON and hex. */
+/** The data of a znode as text and as hex. */
+import { asJson, compact } from './json-text.js';
 
 export function fromBase64(base64: string): Uint8Array {
   return Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
@@ -16,31 +17,6 @@ export function asText(bytes: Uint8Array): string | undefined {
   } catch {
     return undefined;
   }
-}
-
-/** The depth beyond which JSON is not indented further, so that its size stays proportional. */
-const DEPTH_MAX = 20;
-
-/**
- * Returns JSON with indentation; undefined if the text is no object or array in JSON. It changes
- * only blanks. `JSON.stringify` would round large numbers and drop repeated keys.
- */
-export function asJson(text: string): string | undefined {
-  try {
-    if (typeof JSON.parse(text.trim()) !== 'object') return undefined;
-  } catch {
-    return undefined;
-  }
-  let depth = 0;
-  const newLine = (): string => `\n${'  '.repeat(Math.min(depth, DEPTH_MAX))}`;
-  return text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|[[{]\s*[\]}]|[[\]{},:]|\s+/g, (token) => {
-    if (token.startsWith('"')) return token;
-    if (token === '{' || token === '[') depth++;
-    if (token === '}' || token === ']') depth--;
-    if (token === '{' || token === '[' || token === ',') return token + newLine();
-    if (token === '}' || token === ']') return newLine() + token;
-    return token === ':' ? ': ' : token.replace(/\s/g, '');
-  });
 }
 
 const ROW_BYTES = 16;
@@ -65,13 +41,21 @@ export interface Editable {
   toBytes(text: string): Uint8Array;
 }
 
-/** A text field turns every line end into LF. So CRLF is put back, and mixed ends need hex. */
+/**
+ * A text field turns every line end into LF. So CRLF is put back, and mixed ends need hex. JSON of
+ * one line is indented for the edit, and becomes one line again.
+ */
 export function editable(bytes: Uint8Array): Editable {
   const text = asText(bytes);
   const end = text?.includes('\r\n') ? '\r\n' : '\n';
   const shown = text?.replace(/\r\n?/g, '\n');
   if (shown === undefined || shown.replaceAll('\n', end) !== text) return { text: asHex(bytes, false), isHex: true, toBytes: fromHex };
-  return { text: shown, isHex: false, toBytes: (edited) => new TextEncoder().encode(edited.replaceAll('\n', end)) };
+  const encode = (edited: string): Uint8Array => new TextEncoder().encode(edited.replaceAll('\n', end));
+  const line = shown.trim();
+  const indented = line.includes('\n') ? undefined : asJson(line);
+  if (indented === undefined) return { text: shown, isHex: false, toBytes: encode };
+  const inOneLine = (edited: string): string => shown.replace(line, () => (edited === indented ? line : compact(edited)));
+  return { text: indented, isHex: false, toBytes: (edited) => encode(asJson(edited) === undefined ? edited : inOneLine(edited)) };
 }
 
 function fromHex(text: string): Uint8Array {

@@ -85,7 +85,7 @@ export function Dialog({ title, verb, act, doubt, hasDraft = false, children }: 
         <bdi>{title}</bdi>
       </h2>
       {children}
-      <footer>
+      <footer onClickCapture={dropSecondClick}>
         <button type="button" disabled={state === 'busy'} onClick={leave}>
           Close
         </button>
@@ -94,22 +94,27 @@ export function Dialog({ title, verb, act, doubt, hasDraft = false, children }: 
             {state === 'busy' ? 'Working…' : verb}
           </button>
         )}
+        {state instanceof Error && (
+          <p class="notice red" role="alert">
+            {sentence(state)}
+          </p>
+        )}
+        {question !== undefined && (
+          <p class="notice amber" role="alert">
+            {question[0]}
+            <button type="button" onClick={() => void yes?.()}>
+              {question[1]}
+            </button>
+          </p>
+        )}
       </footer>
-      {state instanceof Error && (
-        <p class="notice red" role="alert">
-          {sentence(state)}
-        </p>
-      )}
-      {question !== undefined && (
-        <p class="notice amber" role="alert">
-          {question[0]}
-          <button type="button" onClick={() => void yes?.()}>
-            {question[1]}
-          </button>
-        </p>
-      )}
     </dialog>
   );
+}
+
+/** The second half of a double click would confirm what the first has only begun to show. */
+function dropSecondClick(event: MouseEvent): void {
+  if (event.detail > 1) event.stopPropagation();
 }
 
 /** A button that opens a dialog. A caller who may change nothing does not see it. */

@@ -1,6 +1,6 @@
 /** The filter and the pages of a long list. Both stand in the address. */
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { amendAddress, useAddress } from './address.js';
 
 /** The pause in typing after which a filter applies. Each one may cost the servers a search. */
@@ -10,7 +10,7 @@ const TYPING_MS = 200;
 export function Filter({ label }: { readonly label: string }): JSX.Element {
   const { find = '' } = useAddress().query;
   const [typed, setTyped] = useState(find);
-  useEffect(() => setTyped(find), [find]);
+  useLayoutEffect(() => setTyped(find), [find]);
   useEffect(() => {
     if (typed === find) return;
     const timer = setTimeout(() => amendAddress({ find: typed, page: undefined }), TYPING_MS);

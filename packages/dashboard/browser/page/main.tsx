@@ -1,7 +1,8 @@
 /** The page: its header, and the view that the address names. */
 import { type JSX, render } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import type { Health } from '../../src/answers/health.js';
+import type { Access } from '../../src/answers/tree.js';
 import { linkTo, useAddress } from './address.js';
 import { get, usePoll } from './api.js';
 import { CoordinationView } from './coordination-views.js';
@@ -11,7 +12,7 @@ import { JobView } from './job-views.js';
 import { Badge, Shared, Trouble } from './parts.js';
 import { QueueView } from './queue-views.js';
 import { TreeView } from './tree-view.js';
-import { localTime } from './words.js';
+import { localTime, sentence } from './words.js';
 
 const VIEWS = [
   'health',
@@ -31,9 +32,10 @@ function Page(): JSX.Element {
   const { view: name, query } = useAddress();
   const view = VIEWS.find((known) => known === name) ?? 'health';
   const polled = usePoll('health', view === 'health' ? 400 : 1_000, () => get<Health>('health'));
-  const access = usePoll(view, 10_000, () => get<{ mayChange: boolean }>('access'));
-  const [mayChange, setMayChange] = useState(false);
-  useEffect(() => setMayChange(access.data?.mayChange ?? mayChange), [access.data]);
+  const access = usePoll(view, 10_000, () => get<Access>('access'));
+  const known = useRef<Access>({ mayChange: false });
+  known.current = access.data ?? known.current;
+  const { mayChange, refusal } = known.current;
   const { data: health, error } = polled;
   const verdict = error ? 'no answer' : health && (health.mayFail === null ? 'down' : `${health.mayFail} may fail`);
   useEffect(() => {
@@ -64,13 +66,13 @@ function Page(): JSX.Element {
             <Badge tone="amber">{troubled(health)}s in trouble</Badge>
           </a>
         )}
-        {!mayChange && <Badge tone="muted">read-only</Badge>}
+        {refusal !== undefined && <small class="refusal">{sentence({ message: refusal })}</small>}
       </header>
       <Dialogs>
         <main class={error && 'stale'}>
           {error && health ? (
             <p class="notice red" role="alert">
-              This page has had no answer since {localTime(health.atMs)}, and shows what it knew then: {error.message}.
+              This page has had no answer since {localTime(health.atMs)}, and shows what it knew then. {sentence(error)}
             </p>
           ) : (
             view === 'health' && <Trouble of={polled} />

@@ -1,14 +1,13 @@
-/** Editing, deleting, exporting and importing at a znode. */
-import { parentOf } from '@quorate/protocol';
-import { diffLines } from 'diff/lib/diff/line.js';
+/** The changes at a znode, and its export. */
+import { joinPath, parentOf } from '@quorate/protocol';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Imported, Subtree, Znode } from '../../src/answers/tree.js';
+import type { Count, Imported, Subtree, Znode } from '../../src/answers/tree.js';
 import { parseExport } from '../../src/tree/parse-export.js';
-import { linkTo } from './address.js';
-import { get, post, usePoll } from './api.js';
-import { editable, fromBase64, toBase64 } from './data-forms.js';
-import { Change, Dialog } from './dialogs.js';
+import { amendAddress, linkTo } from './address.js';
+import { type CallError, get, post } from './api.js';
+import { Change, Dialog, type Question } from './dialogs.js';
+import { Edit } from './edit-dialog.js';
 import { counted, sentence } from './words.js';
 
 interface Props {
@@ -16,30 +15,46 @@ interface Props {
   readonly onChanged: () => void;
 }
 
-export function TreeActions({ znode, onChanged }: { readonly znode: Znode; readonly onChanged: () => void }): JSX.Element {
-  const [note, setNote] = useState('');
-  const save = (): void => {
-    setNote('Exporting…');
-    download(znode.path).then(setNote, (error) => setNote(sentence(error)));
-  };
+export function TreeActions(props: Props): JSX.Element {
+  const { path, stat, isReserved } = props.znode;
   return (
     <div class="actions">
       <Change label="Edit…">
-        <Edit znode={znode} onChanged={onChanged} />
+        <Edit {...props} />
       </Change>
-      <button type="button" onClick={save}>
-        Export
-      </button>
-      <Change label="Import…">
-        <Import znode={znode} onChanged={onChanged} />
-      </Change>
-      {znode.path !== '/' && (
-        <Change label="Delete…">
-          <Delete znode={znode} onChanged={onChanged} />
+      {!isReserved && stat.ephemeralOwner === null && (
+        <Change label="New child…">
+          <NewChild {...props} />
         </Change>
       )}
-      <output>{note}</output>
+      {!isReserved && (
+        <Change label="Import…">
+          <Import {...props} />
+        </Change>
+      )}
+      {!isReserved && path !== '/' && (
+        <Change label="Delete…">
+          <Delete {...props} />
+        </Change>
+      )}
+      <Export path={path} label="Export" />
     </div>
+  );
+}
+
+function Export({ path, label }: { readonly path: string; readonly label: string }): JSX.Element {
+  const [note, setNote] = useState('');
+  const save = (): void => {
+    setNote('Exporting…');
+    download(path).then(setNote, (error) => setNote(sentence(error)));
+  };
+  return (
+    <>
+      <button type="button" onClick={save}>
+        {label}
+      </button>
+      <output>{note}</output>
+    </>
   );
 }
 
@@ -59,122 +74,79 @@ async function download(path: string): Promise<string> {
   return `Exported ${counted(znodes.length, 'znode')}${lacks.length === 0 ? '' : `, without ${lacks.join(' and ')}`}.`;
 }
 
-function Edit({ znode: shown }: Props): JSX.Element {
-  const { data: znode = shown } = usePoll('', 1_000, () => get<Znode>('znode', { path: shown.path }));
-  const baseOf = ({ stat, base64 = '', isNull = false }: Znode) => ({
-    ...editable(fromBase64(base64)),
-    isNull,
-    version: stat.version,
-    mzxid: stat.mzxid,
-  });
-  const [base, setBase] = useState(() => baseOf(znode));
-  const [text, setText] = useState(base.text);
-  const [prefersNull, setPrefersNull] = useState(base.isNull);
-  const isNull = text === '' && prefersNull;
-  const isChanged = text !== base.text || isNull !== base.isNull;
-  const rebase = (): void => {
-    const newer = baseOf(znode);
-    if (newer.isHex !== base.isHex) setText(newer.text);
-    setBase(newer);
+function NewChild({ znode }: Props): JSX.Element {
+  const [name, setName] = useState('');
+  const [text, setText] = useState('');
+  const create = async (): Promise<void> => {
+    if (name === '' || name.includes('/') || name !== name.trim())
+      throw new Error('give a name without a slash, and without blanks at its ends');
+    const path = joinPath(znode.path, name);
+    await post('create', { path, text });
+    location.hash = linkTo('tree', { path });
   };
-  const save = async (): Promise<unknown> =>
-    post('set', { path: znode.path, ...(isNull ? { isNull } : { base64: toBase64(base.toBytes(text)) }), version: base.version });
   return (
-    <Dialog title={`Edit ${znode.path}`} verb={isChanged ? 'Save' : undefined} act={save}>
-      <textarea
-        aria-label={base.isHex ? 'New data in hex' : 'New data'}
-        rows={10}
-        spellcheck={false}
-        value={text}
-        onInput={({ currentTarget }) => setText(currentTarget.value)}
-      />
-      {text === '' && (
-        <label>
-          <input type="checkbox" checked={prefersNull} onChange={({ currentTarget }) => setPrefersNull(currentTarget.checked)} /> Null
-          instead of empty data
-        </label>
-      )}
-      <p class="muted">
-        {base.isHex && 'The bytes are hexadecimal. '}It is saved only if the znode still has version {base.version}.
-      </p>
-      {znode.stat.mzxid !== base.mzxid && (
-        <p class="notice amber">
-          Somebody has changed it meanwhile.{' '}
-          <button type="button" onClick={rebase}>
-            Compare with version {znode.stat.version}
-          </button>
-        </p>
-      )}
-      {isChanged && <Diff before={comparable(base.text, base.isNull)} after={comparable(text, isNull)} />}
+    <Dialog title={`New child of ${znode.path}`} verb="Create" act={create} hasDraft={text !== ''}>
+      <label>
+        Name <input spellcheck={false} autocapitalize="off" value={name} onInput={({ currentTarget }) => setName(currentTarget.value)} />
+      </label>
+      <label>
+        Value <textarea rows={6} spellcheck={false} value={text} onInput={({ currentTarget }) => setText(currentTarget.value)} />
+      </label>
+      <p class="muted">It is persistent, and gets the ACL of its parent.</p>
     </Dialog>
   );
 }
 
-/** Returns the text for a diff, in which null and empty data must differ. */
-function comparable(text: string, isNull: boolean): string {
-  return text || (isNull ? '(null)' : '(empty)');
-}
+const UNSEEN: Question = ['It has changed, so this deletes data that you have not seen.', 'Delete anyway'];
 
-/** The time for finding a short diff, and the unchanged lines that are shown around a change. */
-const DIFF_MS_MAX = 100;
-const CONTEXT_LINES = 2;
-
-function Diff({ before, after }: { readonly before: string; readonly after: string }): JSX.Element {
-  const changes = diffLines(before, after, { timeout: DIFF_MS_MAX }) ?? [
-    { value: before, removed: true, added: false },
-    { value: after, removed: false, added: true },
-  ];
-  return (
-    <pre class="data diff" role="region" aria-label="Difference" tabIndex={0}>
-      {changes.map(({ value, added, removed }, index) => {
-        const lines = value.replace(/\n$/, '').split('\n');
-        if (!added && !removed && lines.length > 2 * CONTEXT_LINES + 1) lines.splice(CONTEXT_LINES, lines.length - 2 * CONTEXT_LINES, '…');
-        const Tag = added ? 'ins' : removed ? 'del' : 'span';
-        return <Tag key={index}>{lines.map((line) => `${added ? '+' : removed ? '−' : ' '} ${line}\n`).join('')}</Tag>;
-      })}
-    </pre>
-  );
-}
-
-function Delete({ znode: { path } }: Props): JSX.Element {
-  const [count, setCount] = useState<number | Error | undefined>(undefined);
-  const recount = (): void => void get<{ znodes: number }>('count', { path }).then(({ znodes }) => setCount(znodes), setCount);
-  useEffect(recount, []);
+function Delete({ znode: { path, stat } }: Props): JSX.Element {
+  const [count, setCount] = useState<Count | Error | undefined>(undefined);
+  // A subtree whose data changes all the time could otherwise never be deleted.
+  const [wasRefused, setRefused] = useState(false);
+  const recount = (): Promise<void> => get<Count>('count', { path }).then(setCount, setCount);
+  useEffect(() => void recount(), []);
+  const { znodes, zxid } = count instanceof Error ? {} : (count ?? {});
   const remove = async (): Promise<void> => {
-    await post('delete', { path, znodes: count }).catch((error) => {
-      recount();
+    await post('delete', { path, znodes, ...(!wasRefused && { zxid, mzxid: stat.mzxid }) }).catch(async (error: CallError) => {
+      if (error.status === 409) await recount().then(() => setRefused(true));
       throw error;
     });
-    location.hash = linkTo('tree', { path: parentOf(path) });
+    // A leaf was shown among its siblings, whose search and page stay.
+    amendAddress({ path: parentOf(path), ...(stat.numChildren > 0 && { find: undefined, page: undefined }) });
   };
-  const amount = typeof count === 'number' ? counted(count, 'znode') : undefined;
+  const amount = znodes === undefined ? undefined : counted(znodes, 'znode');
   return (
-    <Dialog title={`Delete ${path}`} verb={amount && `Delete ${amount}`} act={remove}>
-      <p>{count instanceof Error ? sentence(count) : amount ? `This deletes ${amount} for good. An export keeps a copy.` : 'Counting…'}</p>
+    <Dialog title={`Delete ${path}`} verb={amount && `Delete ${amount}`} act={remove} doubt={wasRefused ? UNSEEN : undefined}>
+      <p>{count instanceof Error ? sentence(count) : amount ? `This deletes ${amount} for good.` : 'Counting…'}</p>
+      <div class="actions">
+        <Export path={path} label="Export first" />
+      </div>
     </Dialog>
   );
 }
 
-function Import({ znode }: Props): JSX.Element {
+function Import({ znode, onChanged }: Props): JSX.Element {
   const [path, setPath] = useState(znode.path);
   const [file, setFile] = useState<File | undefined>(undefined);
-  const [plan, setPlan] = useState<(Imported & { readonly path: string; readonly file: File; readonly subtree: unknown }) | undefined>(
-    undefined,
-  );
-  const isPlanned = plan?.path === path && plan.file === file;
+  const [compared, setCompared] = useState<
+    (Imported & { readonly path: string; readonly file: File; readonly subtree: unknown }) | undefined
+  >(undefined);
+  const isCompared = compared?.path === path && compared.file === file;
   const act = async (): Promise<unknown> => {
     if (file === undefined) throw new Error('choose a file');
-    if (!isPlanned) {
+    if (!isCompared) {
       const subtree = parseExport(new Uint8Array(await file.arrayBuffer()), 'the file');
-      setPlan({ ...(await post<Imported>('import', { path, subtree, dryRun: true })), path, file, subtree });
+      setCompared({ ...(await post<Imported>('import', { path, subtree, dryRun: true })), path, file, subtree });
       return false;
     }
-    await post('import', { path, subtree: plan.subtree, overwrite: plan.changed > 0 }).finally(() => setPlan(undefined));
+    const { subtree, plan, changed } = compared;
+    await post('import', { path, subtree, plan, overwrite: changed > 0 }).finally(() => setCompared(undefined));
     location.hash = linkTo('tree', { path });
+    onChanged();
     return true;
   };
   return (
-    <Dialog title="Import a subtree" verb={isPlanned ? 'Import' : 'Compare'} act={act}>
+    <Dialog title="Import a subtree" verb={isCompared ? 'Import' : 'Compare'} act={act}>
       <label>
         File of an export{' '}
         <input type="file" accept=".json,application/json" onChange={({ currentTarget }) => setFile(currentTarget.files?.[0])} />
@@ -182,10 +154,10 @@ function Import({ znode }: Props): JSX.Element {
       <label>
         Path of its top <input spellcheck={false} value={path} onInput={({ currentTarget }) => setPath(currentTarget.value)} />
       </label>
-      {isPlanned && (
+      {isCompared && (
         <p role="status">
-          This creates {counted(plan.created, 'znode')}, overwrites {plan.changed.toLocaleString()}, and leaves{' '}
-          {plan.unchanged.toLocaleString()} as they are.
+          This creates {counted(compared.created, 'znode')}, overwrites {compared.changed.toLocaleString()}, and leaves{' '}
+          {compared.unchanged.toLocaleString()} as they are.
         </p>
       )}
     </Dialog>

@@ -1,49 +1,46 @@
-/**
- * One znode and a page of its children. It sets no watch: it reads the Stat each second, and the
- * rest when the Stat says that it has changed.
- */
-import { joinPath, parentOf } from '@quorate/protocol';
-import type { ComponentChildren, JSX } from 'preact';
+/** One znode, and a page of its children. */
+import { parentOf } from '@quorate/protocol';
+import { type ComponentChildren, Fragment, type JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Children, Znode, ZnodeStat } from '../../src/answers/tree.js';
+import type { Znode } from '../../src/answers/tree.js';
 import { linkTo } from './address.js';
-import { get, usePoll } from './api.js';
-import { asHex, asJson, asText, fromBase64 } from './data-forms.js';
+import { ChildList } from './child-list.js';
+import { asHex, asText, fromBase64 } from './data-forms.js';
+import { asJson } from './json-text.js';
 import { Badge, PathLink, SessionLink, Trouble, When } from './parts.js';
 import { TreeActions } from './tree-actions.js';
-import { counted, localTime, size } from './words.js';
-
-/** The time after which the children are read again for their own Stats. */
-const CHILDREN_REST_MS = 5_000;
+import { useZnode } from './use-znode.js';
+import { localTime, size } from './words.js';
 
 export function TreeView({ path }: { readonly path: string }): JSX.Element {
-  const read = async (last: Znode | undefined): Promise<Znode> => ({
-    base64: last?.base64,
-    isNull: last?.isNull,
-    ...(await get<Znode>('znode', { path, mzxid: last?.stat.mzxid })),
-  });
-  const polled = usePoll(path, 1_000, read);
-  // The previous znode stays until this one is read, so that a list keeps its page and its focus.
-  const shown = useRef<Znode | undefined>(undefined);
-  if (polled.data !== undefined || polled.error !== undefined)
-    shown.current = [403, 404].includes(polled.error?.status ?? 0) ? undefined : polled.data;
-  const znode = shown.current;
-  // A leaf is shown among its siblings.
-  const directory = znode && (znode.stat.numChildren > 0 ? znode.path : parentOf(znode.path));
+  const polled = useZnode(path);
+  const znode = [403, 404].includes(polled.error?.status ?? 0) ? undefined : polled.data;
+  // A leaf is shown among its siblings. They stay while it is read, so that they keep the focus.
+  const listed = useRef<string | undefined>(undefined);
+  if (znode !== undefined) listed.current = znode.stat.numChildren > 0 ? path : parentOf(path);
+  else if (polled.error !== undefined || listed.current !== parentOf(path)) listed.current = undefined;
+  const directory = listed.current;
+  const section = useRef<HTMLElement>(null);
+  // On a narrow screen, the link that led here may be far below the znode.
+  useLayoutEffect(() => void section.current?.scrollIntoView({ block: 'nearest' }), [path]);
   return (
     <>
       <Address path={path} directory={directory} />
-      {(znode === undefined || polled.error) && <Trouble of={{ ...polled, data: znode }} />}
-      {znode !== undefined && directory !== undefined && (
-        <div class="tree">
-          <ChildList key={directory} path={directory} znode={znode} />
-          <section aria-label="Znode">
-            <TreeActions key={znode.path} znode={znode} onChanged={polled.again} />
-            <Data key={`data of ${znode.path}`} base64={znode.base64 ?? ''} isNull={znode.isNull === true} />
-            <Facts znode={znode} />
-          </section>
-        </div>
-      )}
+      <div class="tree">
+        <section aria-label="Znode" ref={section}>
+          <Trouble of={{ ...polled, data: znode }} />
+          {znode !== undefined && (
+            <Fragment key={path}>
+              <TreeActions znode={znode} onChanged={polled.again} />
+              <Data base64={znode.base64 ?? ''} isNull={znode.isNull === true} />
+              <Facts znode={znode} />
+            </Fragment>
+          )}
+        </section>
+        {directory !== undefined && (
+          <ChildList key={directory} path={directory} current={path} pzxid={directory === path ? znode?.stat.pzxid : undefined} />
+        )}
+      </div>
     </>
   );
 }
@@ -84,60 +81,6 @@ function Address({ path, directory }: { readonly path: string; readonly director
       </form>
     </div>
   );
-}
-
-function ChildList({ path, znode }: { readonly path: string; readonly znode: Znode }): JSX.Element {
-  const [cursors, setCursors] = useState<readonly string[]>([]);
-  const cursor = cursors.at(-1);
-  const pzxid = useRef<string | undefined>(undefined);
-  pzxid.current = znode.path === path ? znode.stat.pzxid : undefined;
-  type Listing = Children & { readonly pzxid: string | undefined; readonly atMs: number };
-  const read = async (last: Listing | undefined): Promise<Listing> => {
-    const asked = { pzxid: pzxid.current, atMs: performance.now() };
-    if (last !== undefined && last.pzxid === asked.pzxid && asked.atMs - last.atMs < CHILDREN_REST_MS) return last;
-    return { ...asked, ...(await get<Children>('children', { path, cursor })) };
-  };
-  const polled = usePoll(cursor ?? '', 1_000, read);
-  const { children = [], next = null, count } = polled.data ?? {};
-  return (
-    <section aria-label="Children">
-      <div class="bar">
-        <h3>
-          {count !== undefined && counted(count, 'child', 'children')}{' '}
-          {znode.path !== path && (
-            <>
-              of <PathLink path={path} />
-            </>
-          )}
-        </h3>
-        {(cursor !== undefined || next !== null) && (
-          <span>
-            <button type="button" aria-disabled={cursor === undefined} onClick={() => setCursors(cursors.slice(0, -1))}>
-              Previous
-            </button>{' '}
-            <small>page {cursors.length + 1}</small>{' '}
-            <button type="button" aria-disabled={next === null} onClick={() => next !== null && setCursors([...cursors, next])}>
-              Next
-            </button>
-          </span>
-        )}
-      </div>
-      <Trouble of={polled} />
-      <ul class="children">
-        {children.map(({ name, stat: child }) => (
-          <li key={name} aria-current={joinPath(path, name) === znode.path}>
-            <PathLink path={joinPath(path, name)}>{name}</PathLink>
-            <small>{child === null ? 'not readable' : hintOf(child)}</small>
-          </li>
-        ))}
-      </ul>
-    </section>
-  );
-}
-
-function hintOf({ numChildren, dataLength, ephemeralOwner }: ZnodeStat): string {
-  const hints = [ephemeralOwner && 'ephemeral', numChildren && counted(numChildren, 'child', 'children'), dataLength && size(dataLength)];
-  return hints.filter(Boolean).join(' · ');
 }
 
 function Data({ base64, isNull }: { readonly base64: string; readonly isNull: boolean }): JSX.Element {

@@ -44,6 +44,6 @@ export function counted(count: number, one: string, many = `${one}s`): string {
 }
 
 /** Returns the message of an error as a sentence. */
-export function sentence({ message }: Error): string {
+export function sentence({ message }: { readonly message: string }): string {
   return `${message.charAt(0).toUpperCase()}${message.slice(1).replace(/\.$/, '')}.`;
 }

@@ -10,6 +10,8 @@ export interface Znode {
   readonly path: string;
   readonly stat: ZnodeStat;
   readonly acl: readonly AclEntry[];
+  /** True for `/zookeeper` and the znodes below it, which belong to the servers. */
+  readonly isReserved: boolean;
   /** The data in Base64, unless the caller already has that of this `mzxid`. */
   readonly base64?: string | undefined;
   /** True if the data is null, as Java's clients can write it. It comes with `base64`. */
@@ -39,11 +41,23 @@ export interface AclEntry {
 }
 
 export interface Children {
+  /** The number of all children, and of those in the list that this page belongs to. */
   readonly count: number;
-  /** The names, with null for the Stat of a child that may not be read. */
+  readonly listed: number;
+  readonly pages: number;
+  /** True if the list has no room for further names. Only `next` or a search leads to them. */
+  readonly isCut: boolean;
+  /** The names, with null for the Stat of a child that is gone or may not be read. */
   readonly children: readonly { readonly name: string; readonly stat: ZnodeStat | null }[];
   /** The cursor of the next page; null on the last. */
   readonly next: string | null;
+}
+
+export interface Count {
+  /** The number of znodes at and below a path. */
+  readonly znodes: number;
+  /** The last transaction that the count has seen. */
+  readonly zxid: string;
 }
 
 export interface Subtree {
@@ -82,4 +96,6 @@ export interface Imported {
   readonly created: number;
   readonly changed: number;
   readonly unchanged: number;
+  /** Only in a dry run: a digest of the znodes that it would create and overwrite. */
+  readonly plan?: string | undefined;
 }

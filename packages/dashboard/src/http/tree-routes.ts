@@ -1,9 +1,11 @@
 /** The routes that read and change znodes. */
+import type { Zxid } from '@quorate/protocol';
 import { badRequest } from '../api-error.js';
+import { countNow, createChild, deleteSubtree, writeData } from '../tree/changes.js';
 import { exportSubtree } from '../tree/export-subtree.js';
 import { importSubtree } from '../tree/import-subtree.js';
-import { bytesIn, countSubtree, deleteSubtree, readZnode, statOf, writeData } from '../tree/znodes.js';
-import { type ApiCall, flagIn, optionalText, pathIn, type Routes, wholeIn } from './api-call.js';
+import { bytesIn, readZnode, statOf } from '../tree/znodes.js';
+import { type ApiCall, flagIn, noResult, optionalText, pathIn, type Routes, wholeIn } from './api-call.js';
 
 /** The limits of an export and an import. They are held in the memory of the host. */
 const ZNODES_MAX = 100_000;
@@ -12,22 +14,22 @@ const EXPORT_BYTES_MAX = 16 * 2 ** 20;
 export const treeReads: Routes = [
   ['znode', (call) => call.inspector().read((reader) => readZnode(reader, pathIn(call), optionalText(call, 'mzxid')))],
   ['children', children],
-  ['count', countRoute],
+  ['count', (call) => call.inspector().read(({ client, options }) => countNow(client, pathIn(call), options))],
   ['export', exportRoute],
 ];
 
 export const treeChanges: Routes = [
   ['set', set],
-  ['delete', (call) => call.inspector().change((client) => deleteSubtree(client, pathIn(call), wholeIn(call, 'znodes')))],
+  ['create', create],
+  ['delete', deleteRoute],
   ['import', importRoute],
 ];
 
 function children(call: ApiCall): Promise<object> {
-  return call.inspector().read((reader) => call.inspector().children.page(reader, pathIn(call), optionalText(call, 'cursor')));
-}
-
-function countRoute(call: ApiCall): Promise<object> {
-  return call.inspector().read(async ({ client, options }) => ({ znodes: await countSubtree(client, pathIn(call), options) }));
+  const [find, cursor, page = '1'] = ['find', 'cursor', 'page'].map((name) => optionalText(call, name));
+  if (!/^[1-9]\d{0,8}$/.test(page)) throw badRequest('page must be a whole number from 1 on');
+  const inspector = call.inspector();
+  return inspector.read((reader) => inspector.children.page(reader, pathIn(call), { find, cursor, page: Number(page) }));
 }
 
 async function exportRoute(call: ApiCall): Promise<object> {
@@ -37,16 +39,41 @@ async function exportRoute(call: ApiCall): Promise<object> {
 }
 
 function set(call: ApiCall): Promise<object> {
+  const [path, data, seen] = [pathIn(call), dataIn(call), { version: wholeIn(call, 'version'), mzxid: zxidIn(call, 'mzxid') }];
+  if (seen.version === -1) throw badRequest('version must be that of the znode: -1 would switch the check off');
+  return call.inspector().change(async (client) => {
+    await client.sync();
+    return { stat: statOf(await writeData(client, path, data, seen)) };
+  });
+}
+
+function create(call: ApiCall): Promise<object> {
+  const [path, data] = [pathIn(call), dataIn(call)];
+  return call.inspector().change((client) => createChild(client, path, data).then(noResult));
+}
+
+function deleteRoute(call: ApiCall): Promise<object> {
+  const deletion = { znodesMax: wholeIn(call, 'znodes'), mzxid: zxidIn(call, 'mzxid'), zxid: zxidIn(call, 'zxid') };
+  return call.inspector().change((client) => deleteSubtree(client, pathIn(call), deletion));
+}
+
+function importRoute(call: ApiCall): Promise<object> {
+  const flags = { overwrite: flagIn(call, 'overwrite'), dryRun: flagIn(call, 'dryRun') };
+  const options = { ...flags, znodesMax: ZNODES_MAX, plan: optionalText(call, 'plan') };
+  return call.inspector().change((client) => importSubtree(client, pathIn(call), call.fields.subtree, options));
+}
+
+function dataIn(call: ApiCall): Uint8Array | null {
   const { fields } = call;
   const isNull = flagIn(call, 'isNull');
   if (isNull === (fields.text !== undefined || fields.base64 !== undefined))
     throw badRequest('the body must have "text" or "base64", or else "isNull": true');
-  const [path, data, version] = [pathIn(call), isNull ? null : bytesIn(fields, 'the body'), wholeIn(call, 'version')];
-  if (version === -1) throw badRequest('version must be that of the znode: -1 would switch the check off');
-  return call.inspector().change(async (client) => ({ stat: statOf(await writeData(client, path, data, { version })) }));
+  return isNull ? null : bytesIn(fields, 'the body');
 }
 
-function importRoute(call: ApiCall): Promise<object> {
-  const options = { znodesMax: ZNODES_MAX, overwrite: flagIn(call, 'overwrite'), dryRun: flagIn(call, 'dryRun') };
-  return call.inspector().change((client) => importSubtree(client, pathIn(call), call.fields.subtree, options));
+function zxidIn({ fields }: ApiCall, name: string): Zxid | undefined {
+  const given = fields[name];
+  if (given === undefined) return undefined;
+  if (typeof given === 'string' && /^0x[\da-f]{1,16}$/i.test(given)) return Number(given) as Zxid;
+  throw badRequest(`${name} must be a zxid as the API gives it, like "0x100000002"`);
 }

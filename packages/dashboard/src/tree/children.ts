@@ -1,64 +1,136 @@
-/**
- * Lists a directory in pages. A short one is sorted by name. A long one comes in the server's
- * order, which in Quorate is that of creation.
- */
-import { type Client, inBatches } from '@quorate/client/internal';
-import { joinPath, NO_ZXID, type Stat, type Zxid } from '@quorate/protocol';
+/** Lists and searches a directory in the order of its names, which no server knows. */
+import { inBatches } from '@quorate/client/internal';
+import { joinPath, NO_ZXID, type Stat } from '@quorate/protocol';
 import type { Children } from '../answers/tree.js';
 import { ApiError, badRequest } from '../api-error.js';
 import { type Reader, SHORT_LIST_MAX } from '../reader.js';
 import { statOf } from './znodes.js';
 
-export const PAGE_SIZE = 50;
+const PAGE_SIZE = 50;
 
-/** The time for which a long list from a server without pages is used again, for each name. */
-const REUSE_MS_PER_NAME = 0.1;
+/** The number of names that are read and sorted in one turn. */
+const NAMES_PER_STEP = 10_000;
 
-/** Either an offset into a whole list, or the czxid and the name of the previous child. */
-const CURSOR = /^(\d{1,16})(?::(.+))?$/s;
+/** The memory of a list, and that of a name in it without its characters. */
+export const LIST_BYTES_MAX = 16 * 2 ** 20;
+const NAME_BYTES = 32;
+
+/** The number of long lists that are kept. */
+export const LISTS_MAX = 3;
+
+/** The time for which a long list is used although its directory has changed, for each child. */
+const REUSE_MS_PER_CHILD = 0.1;
+
+/** The name after which a list begins, and the name after which a page of that list does. */
+const CURSOR = /^([^/]*)\/([^/]*)$/;
+
+export interface ChildQuery {
+  /** A part of the names, in any case. */
+  readonly find?: string | undefined;
+  readonly cursor?: string | undefined;
+  /** The number of the page, counted from the cursor. The first is 1. */
+  readonly page?: number | undefined;
+}
+
+/** The children of `path` whose names follow `after` and contain `part`. */
+interface Selection {
+  readonly path: string;
+  readonly after: string;
+  readonly part: string;
+}
+
+interface List {
+  readonly names: readonly string[];
+  /** The first name that did not fit. */
+  readonly cutAt: string | undefined;
+}
 
 export class ChildLists {
-  /** The last long list from a server without pages. */
-  #long: { readonly path: string; readonly stat: Stat; readonly atMs: number; readonly names: Promise<string[]> } | undefined;
+  /** The long lists by their selections, the most recently used last. */
+  readonly #kept = new Map<string, { readonly pzxid: Stat['pzxid']; readonly atMs: number; readonly list: Promise<List> }>();
+  /** The end of the last long read. They take turns, so their memory does not add up. */
+  #reading: Promise<unknown> = Promise.resolve();
 
-  async page(reader: Reader, path: string, cursor = '0'): Promise<Children> {
-    const { client, options } = reader;
-    const [, digits, after] = CURSOR.exec(cursor) ?? [];
-    if (digits === undefined) throw badRequest('cursor must be the field "next" of the previous page');
-    const stat = await client.exists(path, options);
+  async page(reader: Reader, path: string, { find = '', cursor = '/', page = 1 }: ChildQuery = {}): Promise<Children> {
+    const [, after, previous] = CURSOR.exec(cursor) ?? [];
+    if (after === undefined || previous === undefined) throw badRequest('cursor must be the field "next" of the previous page');
+    const stat = await reader.client.exists(path, reader.options);
     if (stat === undefined) throw new ApiError('NOT_FOUND', `${path} does not exist`);
-    const from = Number(digits);
-    const isLong = stat.numChildren > SHORT_LIST_MAX;
-    let names: readonly string[];
-    let next: string | null;
-    const short = isLong || after !== undefined ? undefined : await reader.shortList(path);
-    if ((after !== undefined || ((isLong || short?.hasMore === true) && from === 0)) && (await reader.hasPages())) {
-      const start = { after: after ?? '', czxid: after === undefined ? NO_ZXID : (from as Zxid), childrenMax: PAGE_SIZE };
-      const { children, czxid, hasMore } = await client.childrenPage(path, start, options);
-      [names, next] = [children, hasMore ? `${czxid}:${children.at(-1)}` : null];
-    } else {
-      const all = short?.children.toSorted() ?? (await this.#longList(client, path, stat));
-      [names, next] = [all.slice(from, from + PAGE_SIZE), from + PAGE_SIZE < all.length ? String(from + PAGE_SIZE) : null];
-    }
-    const children = await inBatches(names, async (name) => {
+    const selection = { path, after, part: find.toLowerCase() };
+    const { names, cutAt } = await (stat.numChildren > SHORT_LIST_MAX
+      ? this.#longList(reader, selection, stat)
+      : readList(reader, selection, await reader.isSureOfPages()));
+    const from = names.findLastIndex((name) => name <= previous) + 1 + (page - 1) * PAGE_SIZE;
+    const children = await inBatches(names.slice(from, from + PAGE_SIZE), async (name) => {
       const found = await reader.stat(joinPath(path, name));
       return { name, stat: found === undefined ? null : statOf(found) };
     });
-    return { count: stat.numChildren, children, next };
+    const last = children.at(-1)?.name ?? names.at(-1);
+    const isCut = cutAt !== undefined;
+    const next = from + PAGE_SIZE < names.length ? `${after}/${last}` : isCut ? `${last}/${last}` : null;
+    return { count: stat.numChildren, listed: names.length, pages: Math.ceil(names.length / PAGE_SIZE), isCut, children, next };
   }
 
   forget(): void {
-    this.#long = undefined;
+    this.#kept.clear();
   }
 
-  #longList(client: Client, path: string, stat: Stat): Promise<string[]> {
-    const nowMs = client.clock.now();
-    const old = this.#long;
-    const isSameDirectory = old?.path === path && old.stat.czxid === stat.czxid && old.stat.aversion === stat.aversion;
-    if (isSameDirectory && (old.stat.pzxid === stat.pzxid || nowMs - old.atMs < REUSE_MS_PER_NAME * stat.numChildren)) return old.names;
-    const names = client.getChildren(path).then(({ children }) => children);
-    this.#long = { path, stat, atMs: nowMs, names };
-    names.catch(() => this.forget());
-    return names;
+  #longList(reader: Reader, selection: Selection, { czxid, aversion, pzxid, numChildren }: Stat): Promise<List> {
+    const key = JSON.stringify([selection, czxid, aversion]);
+    const atMs = reader.client.clock.now();
+    let kept = this.#kept.get(key);
+    if (kept === undefined || (kept.pzxid !== pzxid && atMs - kept.atMs >= REUSE_MS_PER_CHILD * numChildren)) {
+      const list = this.#reading.then(async () => readList(reader, selection, await reader.hasPages()));
+      this.#reading = list.then(
+        () => {},
+        () => this.#kept.delete(key),
+      );
+      kept = { pzxid, atMs, list };
+    }
+    this.#kept.delete(key);
+    this.#kept.set(key, kept);
+    for (const oldest of [...this.#kept.keys()].slice(0, -LISTS_MAX)) this.#kept.delete(oldest);
+    return kept.list;
+  }
+}
+
+/** Reads all names, and keeps as many of the first selected ones as fit. */
+async function readList(reader: Reader, { path, after, part }: Selection, hasPages: boolean): Promise<List> {
+  let list: List = { names: [], cutAt: undefined };
+  for await (const step of hasPages ? pagesOf(reader, path) : piecesOf(reader, path)) {
+    const { names, cutAt } = list;
+    const selected = step.filter((name) => name > after && (cutAt === undefined || name < cutAt) && name.toLowerCase().includes(part));
+    // The sort finds the sorted run, and only merges it.
+    if (selected.length > 0) list = fitted(names.concat(selected).sort(), cutAt);
+  }
+  return list;
+}
+
+function fitted(sorted: readonly string[], cutAt: string | undefined): List {
+  const names: string[] = [];
+  let bytes = 0;
+  for (const name of sorted) {
+    // A server begins its pages anew if the last child of one is deleted.
+    if (name === names.at(-1)) continue;
+    bytes += NAME_BYTES + name.length;
+    if (bytes > LIST_BYTES_MAX && names.length > 0) return { names, cutAt: name };
+    names.push(name);
+  }
+  return { names, cutAt };
+}
+
+async function* pagesOf({ client, options }: Reader, path: string): AsyncGenerator<readonly string[]> {
+  for (let after = '', czxid = NO_ZXID, hasMore = true; hasMore;) {
+    const page = await client.childrenPage(path, { after, czxid, childrenMax: NAMES_PER_STEP }, options);
+    yield page.children;
+    [after, czxid, hasMore] = [page.children.at(-1) ?? '', page.czxid, page.hasMore];
+  }
+}
+
+async function* piecesOf({ client, options }: Reader, path: string): AsyncGenerator<readonly string[]> {
+  const { children } = await client.getChildren(path, options);
+  for (let from = 0; from < children.length; from += NAMES_PER_STEP) {
+    if (from > 0) await new Promise<void>((resolve) => client.clock.defer(resolve));
+    yield children.slice(from, from + NAMES_PER_STEP);
   }
 }

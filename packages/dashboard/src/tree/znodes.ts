@@ -1,5 +1,5 @@
-/** Reads, changes and deletes znodes, and converts them to the shapes of the API. */
-import type { Client, VersionOptions } from '@quorate/client/internal';
+/** Reads znodes, and converts them to the shapes of the API. */
+import type { Client } from '@quorate/client/internal';
 import { type Acl, formatSessionId, formatZxid, isWellFormed, joinPath, permissionLetters, type Stat } from '@quorate/protocol/internal';
 import { maskDigests } from '@quorate/server/internal';
 import type { AclEntry, Znode, ZnodeStat } from '../answers/tree.js';
@@ -9,15 +9,10 @@ import type { Reader } from '../reader.js';
 /** @param knownMzxid the `mzxid` of the data that the caller has. */
 export async function readZnode({ client, options }: Reader, path: string, knownMzxid: string | undefined): Promise<Znode> {
   const { acl, stat } = await client.getACL(path, options);
-  const shown = { path, acl: aclEntries(maskDigests(acl)) };
+  const shown = { path, acl: aclEntries(maskDigests(acl)), isReserved: isReserved(client, path) };
   if (formatZxid(stat.mzxid) === knownMzxid) return { ...shown, stat: statOf(stat) };
   const found = await client.getDataOrNull(path, options);
   return { ...shown, stat: statOf(found.stat), base64: Buffer.from(found.data ?? []).toString('base64'), isNull: found.data === null };
-}
-
-/** Replaces the data of a znode, if it has this version. */
-export function writeData(client: Client, path: string, data: Uint8Array | null, options: VersionOptions): Promise<Stat> {
-  return data === null ? client.setNull(path, options) : client.setData(path, data, options);
 }
 
 /** Returns the path of a znode of a subtree in the whole tree. */
@@ -28,17 +23,6 @@ export function below(top: string, path: string): string {
 /** Returns the number of znodes at and below a path. */
 export async function countSubtree(client: Client, path: string, options?: { readonly signal?: AbortSignal | undefined }): Promise<number> {
   return 1 + (await client.getAllChildrenNumber(path, options));
-}
-
-/** Deletes a subtree, unless it has grown beyond the size that the caller has agreed to. */
-export async function deleteSubtree(client: Client, path: string, znodesMax: number): Promise<{ deleted: number }> {
-  if (path === '/' || isReserved(client, path)) throw badRequest(`${path} cannot be deleted: choose a path below the root`);
-  const count = await countSubtree(client, path);
-  if (count > znodesMax) throw new ApiError('CONFLICT', `${path} has ${count} znodes by now, not ${znodesMax}: nothing was deleted`);
-  await client.deleteSubtree(path).catch((error) => {
-    throw withPartialResult(error, 'Some znodes may be deleted already');
-  });
-  return { deleted: count };
 }
 
 /** Returns true for the znodes that belong to the servers. */

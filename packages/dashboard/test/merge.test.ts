@@ -1,0 +1,63 @@
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { DEPTH_MAX } from '../browser/page/json-text.js';
+import { merge } from '../browser/page/merge.js';
+
+test('changes of different fields are both kept, in any layout', async () => {
+  const value = fc.option(fc.jsonValue({ maxDepth: 2 }), { nil: undefined });
+  const fields = fc.dictionary(fc.string(), fc.tuple(value, value, fc.constantFrom('mine', 'theirs', 'both', 'nobody')));
+  const property = fc.property(fields, fc.nat(4), (drawn, indent) => {
+    const changedBy = (...who: string[]): string => {
+      const entries = Object.entries(drawn).map(([key, [old, changed, by]]) => [key, who.includes(by) ? changed : old]);
+      return JSON.stringify({ top: Object.fromEntries(entries) }, null, indent);
+    };
+    const { text, clashes } = merge(changedBy(), changedBy('mine', 'both'), changedBy('theirs', 'both'));
+    expect([JSON.parse(text), clashes]).toEqual([JSON.parse(changedBy('mine', 'theirs', 'both')), []]);
+  });
+  await fc.assert(property, { numRuns: 500 });
+});
+
+test('changes of different lines are both kept', async () => {
+  const fate = fc.constantFrom('mine', 'theirs', 'nobody');
+  const property = fc.property(fc.array(fc.tuple(fate, fc.nat(2))), (lines) => {
+    const changedBy = (...who: string[]): string =>
+      ['# no JSON', ...lines.flatMap(([by, count], at) => (who.includes(by) ? Array(count).fill(`${by} ${at}`) : `line ${at}`))].join('\n');
+    expect(merge(changedBy(), changedBy('mine'), changedBy('theirs'))).toEqual({ text: changedBy('mine', 'theirs'), clashes: [] });
+  });
+  await fc.assert(property, { numRuns: 500 });
+});
+
+test.each([
+  [
+    '{"a":1,"id":12345678901234567890,"b":1}\n',
+    '{"a":2,"id":12345678901234567890,"b":1}',
+    '{"a":1,"id":12345678901234567890,"b":1.0}\n',
+    '{"a":2,"id":12345678901234567890,"b":1.0}\n',
+    [],
+  ],
+  ['{"a":{"b":1},"c":1}', '{"a":{"b":2},"c":1}', '{"a":{"b":3},"c":3}', '{"a":{"b":2},"c":3}', ['a.b']],
+  ['{"a":{"b":1}}', '{"a":{"b":2}}', '{}', '{"a":{"b":2}}', ['a']],
+  ['[1,2]', '[3,2]', '[1,4]', '[3,4]', []],
+  ['[1,2]', '[3,2]', '[0,1,2]', '[3,2]', ['the data']],
+  [
+    '[{"id":1,"on":1},{"id":2,"on":1}]',
+    '[{"id":1,"on":0},{"id":2,"on":1}]',
+    '[{"id":2,"on":1},{"id":1,"on":1}]',
+    '[{"id":1,"on":0},{"id":1,"on":1}]',
+    ['0'],
+  ],
+  ['{"a":1,"a":1}', '{"a":2,"a":1}', '{"a":1,"a":3}', '{"a":2,"a":1}', ['the data']],
+  ['a\nb\nc\nd', 'a\nB\nc\nd', 'a\nß\nc\nD', 'a\nB\nc\nD', ['line 2']],
+  ['a\nb', 'a\nx\nb', 'a\ny\nb', 'a\nx\nb', ['line 2']],
+  ['a\nb\nc', 'A\nb\nc', 'A\nb\nC', 'A\nb\nC', []],
+])('%j becomes %j here, and %j there', (base, mine, theirs, text, clashes) => {
+  expect(merge(base, mine, theirs)).toEqual({ text, clashes });
+});
+
+test('fields are merged down to a depth, and clash below it', () => {
+  const clashesAt = (depth: number) => {
+    const nested = (a: number, b: number): string => `${'{"x":'.repeat(depth - 1)}{"a":${a},"b":${b}}${'}'.repeat(depth - 1)}`;
+    return merge(nested(0, 0), nested(1, 0), nested(0, 1)).clashes.length;
+  };
+  expect([clashesAt(DEPTH_MAX), clashesAt(DEPTH_MAX + 1)]).toEqual([0, 1]);
+});

@@ -2,7 +2,7 @@
 
 export type { Coordination, JobDetail } from './answers/coordination.js';
 export type { Health } from './answers/health.js';
-export type { TaskQueueDetail } from './answers/queues.js';
+export type { FollowedTask, FoundTask, TaskQueueDetail } from './answers/queues.js';
 export { ApiError } from './api-error.js';
 export { isHostName, openDashboard } from './dashboard.js';
 export { HealthMonitor } from './health/health-monitor.js';

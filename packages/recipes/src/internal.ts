@@ -34,14 +34,17 @@ export {
 } from './formats/lock-entries.js';
 export { decodeMemberRecord, decodeOwnerRecord, MEMBERS, PARTITIONS } from './formats/partition-records.js';
 export {
+  DATA_LENGTH_MAX,
   KEY_LENGTH_MAX,
   ORDER_STAGES,
   ORDER_TASKS_MAX,
+  STRICT_ORDER_FORMAT,
   SUMMARY_FORMAT,
   TASK_STATES,
   type TaskCounts,
   type TaskState,
 } from './formats/queue-summary.js';
+export { hashText } from './groups/consistent-hash.js';
 export { Participation } from './groups/participation.js';
 export { PartitionList } from './groups/partition-list.js';
 export { PartitionOwners } from './groups/partition-owners.js';

@@ -4,13 +4,15 @@ import {
   type ApiCall,
   type Coordination,
   changes,
+  type FollowedTask,
+  type FoundTask,
   Inspector,
   type JobDetail,
   reads,
   type TaskQueueDetail,
 } from '@quorate/dashboard/internal';
 import { CREATOR_ALL_ACL, CreateMode, Permission, Queue as RecipeQueue } from 'quorate';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { NOTHING, openQueue } from './support/queues.js';
 import { World } from './support/world.js';
@@ -28,9 +30,13 @@ function dashboardOf(world: World, client = world.operator) {
   };
   return {
     inspector,
+    send,
     call: (route: string, fields?: object) => world.settled(send(route, fields)),
     refusal: (route: string, fields?: object) => world.failure(send(route, fields)),
     queue: () => world.settled(send('queue')) as Promise<TaskQueueDetail>,
+    task: (id: string, fields?: object) => world.settled(send('task', { id, ...fields })) as Promise<FoundTask>,
+    page: (state: string, offset: number) =>
+      (world.settled(send('tasks', { state, offset: String(offset) })) as Promise<{ tasks: FoundTask[] }>).then(({ tasks }) => tasks),
     job: () => world.settled(send('job', { path: JOB })) as Promise<JobDetail>,
     all: () => world.settled(inspector.close().then(() => send('coordination'))) as Promise<Coordination>,
   };
@@ -206,7 +212,7 @@ describe('orders for a queue', () => {
       { command: 'add' },
       { command: 'remove', id: 7 },
       { command: 'remove', state: 'failed' },
-      { format: 2, command: 'pause' },
+      { format: 3, command: 'pause' },
     ];
     for (const [at, text] of ['{', 'null', ...orders.map((order) => JSON.stringify({ format: 1, ...order }))].entries()) {
       await world.settled(world.operator.create(`${PATH}/orders/${at}`, text));
@@ -310,6 +316,192 @@ describe('one task', () => {
       Promise.allSettled(Array.from({ length: 9 }, () => dashboard.inspector.search((client) => client.sync()))),
     );
     expect(searches.filter(({ status }) => status === 'rejected')).toMatchObject([{ reason: { code: 'UNAVAILABLE' } }]);
+  });
+});
+
+describe('a change keeps to what was shown', () => {
+  test.each([
+    ['failed', 'remove-tasks'],
+    ['rejected', 'retry-tasks'],
+  ] as const)('%s tasks, %s: later ones do not take the place of those that have left', async (state, route) => {
+    const world = await World.start();
+    const { member, queue } = await openQueue(world);
+    const lax = await world.settled(member.coordinator.queue('q', z.unknown()));
+    queue.work(failing, { attempts: 1 });
+    const add = async (...ids: string[]) => {
+      await world.settled(Promise.all(ids.map((id) => lax.add(state === 'failed' ? 'x' : 7, { id }))));
+      await world.pass(2_000);
+    };
+    await add('a', 'b', 'c', 'd');
+    const dashboard = dashboardOf(world);
+    const { mark } = await dashboard.queue();
+    await world.settled(Promise.all([queue.remove('a'), queue.retry('b')]));
+    await add('a', 'e');
+    await world.settled(queue.pause());
+    expect(await dashboard.call(route, { state, mark })).toEqual({ changed: 2 });
+    expect((await world.settled(queue.list(state))).map(({ id }) => id)).toEqual(['b', 'a', 'e']);
+  });
+
+  test('more than 1,000 tasks are retried once each, although they fail again', async () => {
+    const { world, queue, dashboard } = await withFailed(1_001);
+    const { mark } = await dashboard.queue();
+    queue.work(failing, { attempts: 1, concurrency: 100 });
+    for (const changed of [1_000, 1, 0]) {
+      expect(await dashboard.call('retry-tasks', { state: 'failed', mark })).toEqual({ changed });
+      await world.pass(2_000);
+    }
+  });
+
+  test('a mark is worth nothing in a queue that was deleted and has begun anew', async () => {
+    const { world, queue, dashboard } = await withFailed(3);
+    const { mark } = await dashboard.queue();
+    await world.settled(queue.delete());
+    queue.work(failing, { attempts: 1 });
+    await world.settled(queue.add('new'));
+    await world.pass(10_000);
+    expect(await dashboard.refusal('remove-tasks', { state: 'failed', mark })).toMatchObject({ code: 'CONFLICT' });
+    expect(await dashboard.call('remove-tasks', { state: 'failed', mark: (await dashboard.queue()).mark })).toEqual({ changed: 1 });
+  });
+
+  test('a task that has failed anew, or whose id has another task, is left alone', async () => {
+    const { world, queue, dashboard } = await withFailed(3);
+    const { failed } = (await dashboard.queue()).tasks;
+    queue.work(failing, { attempts: 1 });
+    await world.settled(Promise.all([queue.retry('t0'), queue.remove('t1'), queue.add('x', { id: 't1' })]));
+    await world.pass(100);
+    const changed = [];
+    for (const { id, stamp } of failed) changed.push(await dashboard.call('remove-tasks', { id, stamp }));
+    expect(changed).toEqual([{ changed: 1 }, { changed: 0 }, { changed: 0 }]);
+  });
+
+  test('a cancel meets a task that has begun to run, and none that has replaced it', async () => {
+    const { world, queue, dashboard } = await withFailed(0);
+    const ids = ['runs', 'replaced', 'reused'];
+    await world.settled(Promise.all(ids.map((id) => queue.add('x', { id }))));
+    await world.pass(2_000);
+    const { waiting } = (await dashboard.queue()).tasks;
+    await world.settled(queue.add('y', { id: 'replaced', replace: true }));
+    await world.settled(queue.cancel('reused').then(() => queue.add('x', { id: 'reused' })));
+    queue.work(({ signal }) => world.sleep(Infinity, signal));
+    await world.pass(100);
+    const changed = [];
+    for (const { id, stamp } of waiting) changed.push(await dashboard.call('cancel-task', { id, stamp }));
+    expect(changed).toEqual([{ changed: 1 }, { changed: 0 }, { changed: 0 }]);
+  });
+
+  test('only an order that an earlier release would misread has a format that it refuses', async () => {
+    const { world, member, dashboard } = await withFailed(1);
+    const [{ mark }, { stamp }] = [await dashboard.queue(), await dashboard.task('t0')];
+    await world.settled(member.coordinator.close());
+    await world.settled(world.operator.create(`${PATH}/reporter`, '', { mode: CreateMode.EPHEMERAL }));
+    for (const [format, route, fields] of [
+      [1, 'remove-tasks', { id: 't0' }],
+      [1, 'remove-tasks', { state: 'failed', count: 1 }],
+      [1, 'follow-task', { id: 't0', stamp }],
+      [2, 'remove-tasks', { id: 't0', stamp }],
+      [2, 'remove-tasks', { state: 'failed', mark }],
+      [2, 'tasks', { state: 'failed' }],
+    ] as const) {
+      const refused = dashboard.send(route, fields).catch(() => {});
+      await world.pass(100);
+      const [name] = await world.children(`${PATH}/orders`);
+      expect(JSON.parse(String((await world.settled(world.operator.getData(`${PATH}/orders/${name}`))).data))).toMatchObject({ format });
+      await world.settled(refused);
+    }
+  });
+
+  test('a wrong mark, stamp or offset is refused', async () => {
+    const { dashboard } = await withFailed(1);
+    for (const [route, fields] of [
+      ['remove-tasks', { state: 'failed', mark: '' }],
+      ['remove-tasks', { state: 'failed', mark: '1_1', count: 1 }],
+      ['remove-tasks', { id: 't0', mark: '1_1' }],
+      ['remove-tasks', { id: 't0', stamp: null }],
+      ['tasks', { state: 'gone' }],
+      ['tasks', { state: 'failed', offset: '-1' }],
+      ['task', { id: 't0', data: 'all' }],
+    ] as const)
+      expect(await dashboard.refusal(route, fields)).toMatchObject({ code: 'BAD_REQUEST' });
+  });
+});
+
+describe('the end of a task', () => {
+  test.each([
+    ['returns', 'succeeded'],
+    ['returns no JSON', 'succeeded'],
+    ['is cancelled, and returns', 'dropped'],
+    ['fails, and is removed', undefined],
+  ])('is known after a retry, without an id of its own: it %s', async (course, end) => {
+    const { world, queue, dashboard } = await withFailed(0);
+    let runs = 0;
+    const work = async () => {
+      if (runs++ === 0 || course.startsWith('fails')) failing();
+      await world.sleep(1_000);
+      return course.endsWith('JSON') ? 1n : 1;
+    };
+    queue.work(work, { attempts: 1 });
+    const { id } = await world.settled(queue.add('x'));
+    await world.pass(100);
+    const { stamp } = await dashboard.task(id);
+    await dashboard.call('retry-tasks', { id, stamp });
+    await world.pass(100);
+    if (course.includes('cancelled')) await world.settled(queue.cancel(id));
+    if (course.includes('removed')) await world.settled(queue.remove(id));
+    await world.pass(2_000);
+    expect(await dashboard.call('follow-task', { id, stamp })).toEqual({ end });
+    expect([runs, await world.settled(queue.counts())]).toEqual([2, NOTHING]);
+  });
+
+  test('is a success by its used id, but not if it was cancelled', async () => {
+    const { world, queue, dashboard } = await withFailed(0);
+    queue.work(() => world.sleep(1_000), { concurrency: 2 });
+    await world.settled(Promise.all(['done', 'cancelled'].map((id) => queue.add('x', { id }))));
+    await world.pass(100);
+    await world.settled(queue.cancel('cancelled'));
+    await world.pass(2_000);
+    const ends = [];
+    for (const id of ['done', 'cancelled']) ends.push(((await dashboard.call('follow-task', { id })) as FollowedTask).end);
+    expect(ends).toEqual(['succeeded', undefined]);
+  });
+});
+
+describe('all of a queue is within reach', () => {
+  test('the pages go on where the summary ends, in each state', async () => {
+    const { world, queue, dashboard } = await withFailed(45);
+    queue.work(({ signal }) => world.sleep(Infinity, signal), { concurrency: 25 });
+    await world.settled(Promise.all(Array.from({ length: 70 }, (_, at) => queue.add('x', { delayMs: at < 48 ? 0 : 60_000 }))));
+    await world.pass(2_000);
+    const { tasks } = await dashboard.queue();
+    for (const state of ['failed', 'deferred', 'running', 'waiting'] as const) {
+      const { length } = tasks[state];
+      const shown = [...tasks[state], ...(await dashboard.page(state, length)), ...(await dashboard.page(state, length + 20))];
+      const ids = (await world.settled(queue.list(state))).map(({ id }) => id);
+      expect(shown.map(({ id }) => id)).toEqual(state === 'failed' || state === 'deferred' ? ids.reverse() : ids);
+    }
+    expect(await dashboard.page('running', 24)).toMatchObject([{ instance }]);
+  });
+
+  test('beyond 10,000 tasks the oldest come first, and a far page takes several turns', async () => {
+    const { world, queue, dashboard } = await withFailed(0);
+    const add = (at: number) => queue.add(String(at), { delayMs: 1e9 });
+    const ends = async (last: number) => {
+      await world.pass(2_000);
+      return [(await dashboard.queue()).tasks.deferred[0]?.data, ...(await dashboard.page('deferred', last)).map(({ data }) => data)];
+    };
+    await world.settled(Promise.all(Array.from({ length: 10_000 }, (_, at) => add(at))));
+    using timers = vi.spyOn(world.clock, 'setTimer');
+    const pauses = () => timers.mock.calls.filter(([delayMs]) => delayMs === 0).length;
+    expect([await ends(9_999), pauses()]).toEqual([['"9999"', '"0"'], 0]);
+    await world.settled(add(10_000));
+    expect([await ends(10_000), pauses()]).toEqual([['"0"', '"10000"'], 1]);
+  });
+
+  test('the largest data is given whole, but only on request', async () => {
+    const { world, queue, dashboard } = await withFailed(0);
+    const data = '€'.repeat(128 * 1024 - 2);
+    const { id } = await world.settled(queue.add(data));
+    expect((await dashboard.task(id)).data).toHaveLength(300);
+    expect((await dashboard.task(id, { data: 'whole' })).data === JSON.stringify(data)).toBe(true);
   });
 });
 

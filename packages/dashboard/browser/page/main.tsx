@@ -10,7 +10,7 @@ import { Dialogs } from './dialogs.js';
 import { HealthView, toneOf, troubled } from './health-view.js';
 import { JobView } from './job-views.js';
 import { Badge, Shared, Trouble } from './parts.js';
-import { QueueView } from './queue-views.js';
+import { QueueView } from './queue-page.js';
 import { TreeView } from './tree-view.js';
 import { localTime, sentence } from './words.js';
 
@@ -84,7 +84,7 @@ function Page(): JSX.Element {
           ) : view === 'jobs' && query.path ? (
             <JobView path={query.path} />
           ) : view === 'queues' && query.path ? (
-            <QueueView path={query.path} />
+            <QueueView key={query.path} path={query.path} />
           ) : (
             <CoordinationView topic={view} />
           )}

@@ -47,12 +47,16 @@ export interface TaskQueue extends Summarized {
 }
 
 export interface TaskQueueDetail extends TaskQueue {
-  /** Some tasks in each state: the oldest that wait or run, and the newest of the others. */
+  /** A name for the tasks that `counts` has counted. Absent if the reporter cannot check it. */
+  readonly mark?: string | undefined;
+  /** The first tasks in each state. The route `tasks` has the others. */
   readonly tasks: Readonly<Record<TaskState, readonly Task[]>>;
 }
 
 export interface Task {
   readonly id: string;
+  /** A name for this task, its data and its failure. Absent if the reporter cannot check it. */
+  readonly stamp?: string | undefined;
   readonly key?: string | undefined;
   readonly priority: number;
   /** The number of its present, next or last attempt. */
@@ -72,6 +76,12 @@ export interface Task {
 
 export interface FoundTask extends Task {
   readonly state: TaskState;
+}
+
+/** A task that is in the queue; or else the way in which it has left, if that is known. */
+export interface FollowedTask {
+  readonly task?: FoundTask | undefined;
+  readonly end?: 'succeeded' | 'dropped' | undefined;
 }
 
 export interface Limiter extends Summarized {

@@ -2,19 +2,27 @@
  * Reads the queues and limiters of a coordinator from their summaries, which one of its instances
  * writes (docs/reference/data-formats.md).
  */
-import { formatSessionId, joinPath } from '@quorate/protocol';
-import { type Fields, fieldsOf, SUMMARY_FORMAT, TASK_STATES } from '@quorate/recipes/internal';
+import { formatSessionId, joinPath, type Stat } from '@quorate/protocol';
+import { DATA_LENGTH_MAX, type Fields, fieldsOf, SUMMARY_FORMAT, TASK_STATES } from '@quorate/recipes/internal';
 import type { Limit, Limiter, Summarized, Task, TaskQueue, TaskQueueDetail, TaskState } from '../answers/queues.js';
 import type { Reader } from '../reader.js';
 import { instanceIn, listIn, numberIn, STACK_LENGTH_MAX, textIn, timeIn } from './fields.js';
 
+interface Summary {
+  readonly head: Summarized;
+  readonly fields: Fields;
+  readonly czxid: Stat['czxid'];
+}
+
 export async function readTaskQueue(reader: Reader, path: string): Promise<TaskQueue | undefined> {
   const found = await readSummary(reader, path);
-  if (found === undefined) return undefined;
-  const { head, fields } = found;
+  return found && queueOf(found);
+}
+
+function queueOf({ head, fields }: Summary): TaskQueue {
   const counts: Fields = Object(fields.counts);
   const workers = listIn(fields.workers).map((worker) => ({
-    ...memberOf(worker, path),
+    ...memberOf(worker, head.path),
     concurrency: countIn(worker.slots),
     running: countIn(worker.running),
   }));
@@ -34,8 +42,11 @@ export async function readTaskQueue(reader: Reader, path: string): Promise<TaskQ
 export async function readTaskQueueDetail(reader: Reader, path: string): Promise<TaskQueueDetail | undefined> {
   const readTasks = async (state: TaskState): Promise<Task[]> =>
     listIn(known(fieldsOf((await reader.text(joinPath(joinPath(path, 'summary'), state)))?.text ?? '')).tasks).map(taskOf);
-  const [queue, lists] = await Promise.all([readTaskQueue(reader, path), Promise.all(TASK_STATES.map(readTasks))]);
-  return queue && { ...queue, tasks: byState(lists) };
+  const [found, lists] = await Promise.all([readSummary(reader, path), Promise.all(TASK_STATES.map(readTasks))]);
+  if (found === undefined) return undefined;
+  const through = numberIn(found.fields.through);
+  // A queue that is deleted and opened again counts from the beginning, in a new znode.
+  return { ...queueOf(found), mark: through === undefined ? undefined : `${found.czxid}_${through}`, tasks: byState(lists) };
 }
 
 export async function readLimiter(reader: Reader, path: string): Promise<Limiter | undefined> {
@@ -55,7 +66,7 @@ export async function readLimiter(reader: Reader, path: string): Promise<Limiter
   };
 }
 
-async function readSummary(reader: Reader, path: string): Promise<{ readonly head: Summarized; readonly fields: Fields } | undefined> {
+async function readSummary(reader: Reader, path: string): Promise<Summary | undefined> {
   const [summary, owner] = await Promise.all([reader.text(joinPath(path, 'summary')), reader.text(joinPath(path, 'reporter'))]);
   const stored = fieldsOf(summary?.text ?? '');
   if (summary === undefined || numberIn(stored.format) === undefined) return undefined;
@@ -64,7 +75,7 @@ async function readSummary(reader: Reader, path: string): Promise<{ readonly hea
   const { bytes, bytesMax }: Fields = Object(known(stored).memory);
   const memory = numberIn(bytesMax) === undefined ? undefined : { bytes: countIn(bytes), bytesMax: countIn(bytesMax) };
   const head = { name: textIn(stored.name) ?? path, path, isReadable, reportedAtMs: summary.stat.mtime, reporter, memory };
-  return { head, fields: known(stored) };
+  return { head, fields: known(stored), czxid: summary.stat.czxid };
 }
 
 /** Returns no fields of another format, in which they may have other meanings. */
@@ -75,11 +86,12 @@ function known(fields: Fields): Fields {
 export function taskOf(task: Fields): Task {
   return {
     id: textIn(task.id) ?? '',
+    stamp: textIn(task.stamp),
     key: textIn(task.key),
     priority: numberIn(task.priority) ?? 0,
     attempt: numberIn(task.attempt) ?? 1,
     atMs: timeIn(typeof task.atMs === 'number' ? Math.round(task.atMs) : undefined),
-    data: textIn(task.data) ?? '',
+    data: textIn(task.data, DATA_LENGTH_MAX) ?? '',
     dataLength: countIn(task.dataLength),
     instance: task.host === undefined ? undefined : instanceIn(task),
     error: textIn(task.error),

@@ -1,13 +1,16 @@
 /** The routes that read and change the queues of a coordinator. */
-import { KEY_LENGTH_MAX, ORDER_TASKS_MAX } from '@quorate/recipes/internal';
+import { KEY_LENGTH_MAX, ORDER_TASKS_MAX, TASK_STATES } from '@quorate/recipes/internal';
+import type { FollowedTask } from '../answers/queues.js';
 import { ApiError, badRequest } from '../api-error.js';
-import { findTask, orderQueue } from '../coordination/orders.js';
+import { type ChosenTasks, findTask, listTasks, orderQueue, orderTasks } from '../coordination/orders.js';
 import { readTaskQueueDetail } from '../coordination/summaries.js';
 import { type ApiCall, orderRoute, pathIn, type Route, type Routes, wholeIn } from './api-call.js';
 
 export const queueReads: Routes = [
   ['queue', queueRoute],
   ['task', taskRoute],
+  ['follow-task', followRoute],
+  ['tasks', listRoute],
 ];
 
 export const queueChanges: Routes = [
@@ -25,36 +28,63 @@ async function queueRoute(call: ApiCall): Promise<object> {
   return found;
 }
 
-function taskRoute(call: ApiCall): Promise<object> {
-  const [path, id] = [pathIn(call), taskIdIn(call)];
-  return call.inspector().search((client) => findTask(client, path, id));
+async function taskRoute(call: ApiCall): Promise<object> {
+  const { task } = await followRoute(call);
+  if (task !== undefined) return task;
+  throw new ApiError(
+    'NOT_FOUND',
+    `the queue has no task ${JSON.stringify(call.fields.id)}: it has succeeded, was dropped, or was never added`,
+  );
+}
+
+function followRoute(call: ApiCall): Promise<FollowedTask> {
+  const { data } = call.fields;
+  if (data !== undefined && data !== 'whole') throw badRequest('data must be "whole", or be left out');
+  const [path, search] = [pathIn(call), { id: taskIdIn(call), seen: stampIn(call), isWhole: data === 'whole' }];
+  return call.inspector().search((client) => findTask(client, path, search));
+}
+
+async function listRoute(call: ApiCall): Promise<object> {
+  const { offset = '0' } = call.fields;
+  const [path, state] = [pathIn(call), TASK_STATES.find((each) => each === call.fields.state)];
+  if (state === undefined) throw badRequest(`state must be one of ${TASK_STATES.join(', ')}`);
+  if (!/^\d{1,15}$/.test(String(offset))) throw badRequest('offset must be the number of tasks to pass over');
+  return { tasks: await call.inspector().search((client) => listTasks(client, path, { state, offset: Number(offset) })) };
 }
 
 function tasksRoute(command: 'retry' | 'remove'): Route {
-  return async (call) => {
-    const [path, tasks] = [pathIn(call), tasksIn(call)];
-    const changed = await call.inspector().change((client) => orderQueue(client, path, { command, ...tasks }));
-    if (changed === 0 && 'id' in tasks)
-      throw new ApiError('NOT_FOUND', `the queue has no failed or rejected task ${JSON.stringify(tasks.id)}`);
-    return { changed };
-  };
+  return (call) => change(call, command, tasksIn(call));
 }
 
-async function cancelRoute(call: ApiCall): Promise<object> {
-  const [path, id] = [pathIn(call), taskIdIn(call)];
-  const changed = await call.inspector().change((client) => orderQueue(client, path, { command: 'cancel', id }));
-  if (changed === 0) throw new ApiError('NOT_FOUND', `the queue has no waiting, deferred or running task ${JSON.stringify(id)}`);
-  return { changed };
+function cancelRoute(call: ApiCall): Promise<object> {
+  return change(call, 'cancel', { id: taskIdIn(call), stamp: stampIn(call) });
 }
 
-function tasksIn(call: ApiCall): { id: string } | { state: string; count: number } {
-  const { id, state } = call.fields;
-  if (typeof id === 'string' && id.length <= KEY_LENGTH_MAX && state === undefined) return { id };
+async function change(call: ApiCall, command: 'retry' | 'remove' | 'cancel', tasks: ChosenTasks): Promise<object> {
+  const path = pathIn(call);
+  const changed = await call.inspector().change((client) => orderTasks(client, path, command, tasks));
+  if (changed > 0 || !('id' in tasks) || tasks.stamp !== undefined) return { changed };
+  const states = command === 'cancel' ? 'waiting, deferred or running' : 'failed or rejected';
+  throw new ApiError('NOT_FOUND', `the queue has no ${states} task ${JSON.stringify(tasks.id)}`);
+}
+
+function tasksIn(call: ApiCall): ChosenTasks {
+  const { id, state, mark } = call.fields;
+  if (typeof id === 'string' && id.length <= KEY_LENGTH_MAX && (state ?? mark) === undefined) return { id, stamp: stampIn(call) };
   if (id !== undefined || (state !== 'failed' && state !== 'rejected'))
-    throw badRequest('the body must have the "id" of a task, or else a "count" and the "state" failed or rejected');
+    throw badRequest('the body must have the "id" of a task, or else a "count" or a "mark", and the "state" failed or rejected');
+  if (mark !== undefined) {
+    if (typeof mark === 'string' && /^\d{1,20}_\d{1,15}$/.test(mark) && call.fields.count === undefined) return { state, mark };
+    throw badRequest('mark must be the one that the route "queue" has given, and takes the place of "count"');
+  }
   const count = wholeIn(call, 'count');
   if (count < 1 || count > ORDER_TASKS_MAX) throw badRequest(`count must be from 1 to ${ORDER_TASKS_MAX}`);
   return { state, count };
+}
+
+function stampIn({ fields: { stamp } }: ApiCall): string | undefined {
+  if (stamp === undefined || (typeof stamp === 'string' && /^\d{1,15}_\d{1,10}$/.test(stamp))) return stamp;
+  throw badRequest('stamp must be the one that came with the task');
 }
 
 function taskIdIn({ fields: { id } }: ApiCall): string {

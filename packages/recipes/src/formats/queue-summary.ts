@@ -3,6 +3,9 @@
 /** The format of summaries, of orders, and of the answers to orders. */
 export const SUMMARY_FORMAT = 1;
 
+/** The format of an order that an instance must refuse if it knows only the first. */
+export const STRICT_ORDER_FORMAT = 2;
+
 /** The stages of an order, which are the versions of its znode. */
 export const ORDER_STAGES = { waiting: 0, taken: 1, answered: 2 } as const;
 
@@ -11,6 +14,9 @@ export const ORDER_TASKS_MAX = 1_000;
 
 /** The length of the longest key, and of the longest id of a task. */
 export const KEY_LENGTH_MAX = 1_000;
+
+/** The length of the longest JSON of a task or a result. As UTF-8 it fits into a command. */
+export const DATA_LENGTH_MAX = 128 * 1024;
 
 export const TASK_STATES = ['waiting', 'deferred', 'running', 'failed', 'rejected'] as const;
 

@@ -2,7 +2,7 @@
 import { type StandardSchema, unlessAborted, validate, withSignals } from '@quorate/client/internal';
 import { Backlog } from '@quorate/ports/internal';
 import { formatSessionId } from '@quorate/protocol/internal';
-import { fullError, jsonOf, outputOf, RecipeError } from '@quorate/recipes/internal';
+import { DATA_LENGTH_MAX, fullError, jsonOf, outputOf, RecipeError } from '@quorate/recipes/internal';
 import type { Context } from '../context.js';
 import { BYTES_OF, checkHeapBudget } from '../memory/heap-budget.js';
 import { quoted } from '../names.js';
@@ -10,7 +10,6 @@ import { errorOf, failureOf } from '../runs/failure.js';
 import { STEP_ENTRIES, type StoredResult } from './machine/state.js';
 import { RESULT_LIFETIME_MS } from './machine/waiters.js';
 import type { QueueGroup } from './open-queue.js';
-import { DATA_LENGTH_MAX } from './producer.js';
 import type { AddedTask } from './task-submitter.js';
 import { TurnBatch } from './turn-batch.js';
 

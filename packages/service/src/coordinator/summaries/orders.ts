@@ -2,16 +2,20 @@
 
 import { type CallOptions, type Client, type ClientLogger, unless, type WatchOptions } from '@quorate/client/internal';
 import { joinPath, type Stat } from '@quorate/protocol';
-import { type Fields, ORDER_STAGES, SUMMARY_FORMAT, untilFound } from '@quorate/recipes/internal';
+import { type Fields, ORDER_STAGES, STRICT_ORDER_FORMAT, SUMMARY_FORMAT, untilFound } from '@quorate/recipes/internal';
 import type { OpenReplica } from '../reopening-replica.js';
 import { textOf } from '../runs/failure.js';
 import type { WriteSummary } from './summary.js';
 
-interface OrderAnswer {
+export interface OrderAnswer {
   /** The number of tasks that the order has changed. */
   readonly changed: number;
   /** The task that it has found. */
   readonly task?: object | undefined;
+  /** The way in which a task that it has not found has left, if that is known. */
+  readonly end?: 'succeeded' | 'dropped' | undefined;
+  /** The tasks that it has listed. */
+  readonly tasks?: readonly object[];
 }
 
 export type ExecuteOrder<State, C> = (opened: OpenReplica<State, C>, order: Fields) => Promise<OrderAnswer>;
@@ -55,10 +59,12 @@ async function takeOrder(taker: OrderTaker, path: string, options: CallOptions):
 
 async function carryOut({ client, logger, path, execute }: OrderTaker, text: string): Promise<object> {
   const order: Fields = Object(JSON.parse(text));
-  if (order.format !== SUMMARY_FORMAT) throw new Error(`this instance takes only orders of format ${SUMMARY_FORMAT}: upgrade its Quorate`);
+  if (order.format !== SUMMARY_FORMAT && order.format !== STRICT_ORDER_FORMAT)
+    throw new Error(`this instance takes only orders up to format ${STRICT_ORDER_FORMAT}: upgrade its Quorate`);
   // This process may have stood still since it has taken the order.
   client.leaseSignal.throwIfAborted();
   const answer = await execute(order);
-  if (order.command !== 'find') logger.info({ path, order, ...answer }, `the order ${order.command} of the dashboard was carried out`);
+  if (order.command !== 'find' && order.command !== 'list')
+    logger.info({ path, order, ...answer }, `the order ${order.command} of the dashboard was carried out`);
   return answer;
 }

@@ -1,0 +1,171 @@
+/** The page of one queue, used by the keyboard alone. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { openCoordinator, type Queue } from '@quorate/service';
+import type { Browser, Locator, Request } from 'playwright-core';
+import { expect } from 'vitest';
+import { until } from '../harness/until.ts';
+import { ANYTHING } from './anything.ts';
+import { atDesk, type Desk } from './desk.ts';
+import { SILENT, test } from './fixtures.ts';
+
+/** The number of presses of Tab within which any control must be reached. */
+const TABS_MAX = 200;
+
+interface QueueDesk extends Desk {
+  readonly queue: Queue<unknown>;
+  /** Sets what the worker does from now on. At first it throws. */
+  works(work: () => unknown): void;
+  /** Adds tasks, and waits until they have failed. */
+  fail(...ids: readonly (string | undefined)[]): Promise<string[]>;
+  open(query?: string): Promise<unknown>;
+  press(name: string, within?: Locator): Promise<void>;
+}
+
+function atQueue(browser: Browser, name: string, work: (desk: QueueDesk) => Promise<void>): Promise<void> {
+  return atDesk(browser, name, async (desk) => {
+    const { page } = desk.visit;
+    await using coordinator = await openCoordinator(desk.ensemble, { logger: SILENT });
+    const queue = await coordinator.queue('mails', ANYTHING);
+    let task = (): unknown => Promise.reject(new Error('no paper'));
+    queue.work(() => task(), { attempts: 1, concurrency: 100 });
+    await work({
+      ...desk,
+      queue,
+      works: (next) => (task = next),
+      async fail(...ids) {
+        const added = await Promise.all(ids.map((id) => queue.add(`${'x'.repeat(550)}END`, id === undefined ? {} : { id })));
+        await until('the tasks have failed', () => queue.counts().then(({ waiting, running }) => waiting + running === 0));
+        return added.map(({ id }) => id);
+      },
+      open: (query = '') => page.goto(`${desk.url}#queues?path=/quorate/queues/mails${query}`),
+      async press(label, within = page.locator('body')) {
+        const button = await within.getByRole('button', { name: label, exact: true }).first().elementHandle();
+        for (let tabs = 0; !(await button?.evaluate((element) => element.matches(':focus'))); tabs++) {
+          expect(tabs).toBeLessThan(TABS_MAX);
+          await page.keyboard.press('Tab');
+        }
+        await page.keyboard.press('Enter');
+      },
+    });
+  });
+}
+
+const idsUpTo = (count: number): string[] => Array.from({ length: count }, (_, at) => `t${at}`);
+
+test.concurrent('"Remove all" removes those that were shown, and says if they were fewer', ({ browser }) =>
+  atQueue(browser, 'queue-remove', async ({ visit, queue, fail, open, press, shoot }) => {
+    await fail(...idsUpTo(1_030));
+    await open();
+    await visit.sees(visit.page.getByRole('heading'), 'Failed 1,030 tasks');
+    await press('Remove all…');
+    await queue.remove('t0');
+    await fail('a', 'b', 'c');
+    await press('Remove all', visit.dialog);
+    await visit.sees(visit.page.locator('p:focus'), 'Removed 1,029 of 1,030 tasks. 1 had changed');
+    expect((await queue.list('failed')).map(({ id }) => id)).toEqual(['a', 'b', 'c']);
+    await visit.sees(visit.page.getByRole('heading'), 'Failed 3 tasks');
+    await shoot('fewer');
+
+    await press('Remove…', await visit.row(/^c/));
+    await queue.retry('c');
+    await fail();
+    await press('Remove', visit.dialog);
+    await visit.sees(visit.page.locator('p:focus'), 'Removed 0 of 1 task.');
+    expect(await queue.find('c')).toMatchObject({ state: 'failed' });
+  }));
+
+test.concurrent('a found task is followed to its end, at a slow pace', ({ browser }) =>
+  atQueue(browser, 'queue-follow', async ({ visit, works, fail, open, press, shoot }) => {
+    const { page, dialog } = visit;
+    const search = visit.region('Search');
+    const questions: Request[] = [];
+    page.on('request', (request) => request.url().includes('follow-task') && questions.push(request));
+    const [id = ''] = await fail(undefined);
+    await open();
+    await search.getByRole('textbox').fill(id);
+    await press('Find');
+    await visit.sees(search, 'a failed task', 'no paper');
+    await page.reload();
+
+    works(() => Promise.reject(new Error('no ink')));
+    await press('Retry…', search);
+    await press('Retry', dialog);
+    await visit.sees(search, 'It has failed again.', 'no ink');
+    await shoot('again');
+
+    const run = Promise.withResolvers<void>();
+    works(() => run.promise);
+    await press('Retry…', search);
+    await press('Retry', dialog);
+    expect(await (await visit.sees(search, 'a running task')).innerText()).not.toMatch(/no ink|failed/);
+    run.resolve();
+    await visit.sees(search, 'the last one with this id has succeeded.');
+    await visit.sees(page.locator('p:focus'), 'Retried 1 task.');
+    const [before = 0, last = 0] = questions.slice(-2).map((request) => request.timing().startTime);
+    expect(last - before).toBeGreaterThan(1_900);
+    await shoot('succeeded');
+  }));
+
+test.concurrent('no success is claimed for a cancelled task, and the questions stop', ({ browser }) =>
+  atQueue(browser, 'queue-cancel', async ({ visit, queue, open, press }) => {
+    const { page } = visit;
+    const search = visit.region('Search');
+    await queue.pause();
+    for (const id of ['ours', 'theirs']) await queue.add(1, { id });
+    await open('&task=ours');
+    await press('Cancel task…', search);
+    await press('Cancel task', visit.dialog);
+    await visit.sees(search, 'you have cancelled it.');
+    await open('&task=theirs');
+    await visit.sees(search, 'a waiting task');
+    await queue.cancel('theirs');
+    await visit.sees(search, 'no record of its end');
+    let questions = 0;
+    page.on('request', (request) => request.url().includes('follow-task') && questions++);
+    await press('Resume…');
+    await press('Resume', visit.dialog);
+    await visit.sees(page.locator('button:focus'), 'Pause…');
+    await sleep(2_500);
+    expect(questions).toBe(0);
+  }));
+
+test.concurrent('each task has a page, and its whole data', ({ browser }) =>
+  atQueue(browser, 'queue-pages', async ({ visit, client, fail, open, press, shoot }) => {
+    const { page } = visit;
+    const orders = async () => (await client.exists('/quorate/queues/mails/orders'))?.cversion;
+    await fail(...idsUpTo(31));
+    await open();
+    await visit.sees(page.getByRole('main'), '31 tasks, the newest first', 'page 1 of 2');
+    const first = await page.locator('tbody .task > bdi').allInnerTexts();
+    expect(await orders(), 'the first page costs no write').toBe(0);
+    await press('Next');
+    await visit.row(/^t0/);
+    await visit.sees(page.locator('button:focus'), 'Next');
+    await page.reload();
+    await visit.row(/^t0/);
+    expect([...first, ...(await page.locator('tbody .task > bdi').allInnerTexts())]).toEqual(idsUpTo(31).reverse());
+    await press('Show all 555 characters');
+    await visit.row('xEND"');
+    await visit.sees(page.locator('button:focus'), 'Show less');
+    await shoot('second');
+    const before = await orders();
+    await sleep(2_500);
+    expect(await orders(), 'an idle queue is not asked again').toBe(before);
+  }));
+
+test.concurrent('an instance that cannot keep to what is shown is obeyed, after a warning', ({ browser }) =>
+  atQueue(browser, 'queue-unchecked', async ({ visit, queue, fail, open, press }) => {
+    await visit.page.route('**/api/queue?*', async (route) =>
+      route.fulfill({ json: { ...(await (await route.fetch()).json()), mark: undefined } }),
+    );
+    await fail('a', 'b');
+    await open();
+    await visit.sees(visit.page.getByRole('heading'), 'Failed 2 tasks');
+    await press('Remove all…');
+    await visit.sees(visit.dialog, 'cannot keep to what is shown');
+    await fail('c');
+    await press('Remove all', visit.dialog);
+    await visit.sees(visit.page.locator('p:focus'), 'Removed 2 tasks.');
+    expect(await queue.list('failed')).toMatchObject([{ id: 'c' }]);
+    await visit.page.unrouteAll({ behavior: 'ignoreErrors' });
+  }));

@@ -85,7 +85,7 @@ async function directoryReport(
     typeof overtaken === 'string' && !isInUse ? { verdict: 'NOT_SERVING', advice: overtaken } : undefined;
   const ailment = verdict === 'DAMAGED' ? undefined : (refusal ?? (asked && ailmentOf(asked)));
   const advice =
-    ailment === undefined ? adviceFor(examination, place) + importRemark(examination) : `The files are sound. ${ailment.advice}`;
+    ailment === undefined ? adviceFor(examination, place, logs) + importRemark(examination) : `The files are sound. ${ailment.advice}`;
   // One server is all that `file:` can have, so the warning about it would mislead.
   const shown = kind === 'file' ? undefined : health;
   return {
@@ -162,14 +162,14 @@ function plain(directory: string, { state, failingTxn, ...rest }: Examination, a
 }
 
 /** Returns what the operator should do, with the command for it. */
-function adviceFor(examination: LiveExamination, { kind: placeKind, directory }: DirectoryPlace): string {
+function adviceFor(examination: LiveExamination, { kind: placeKind, directory }: DirectoryPlace, logs: string | undefined): string {
   const { kind, verdict, state, failingTxn, instance, isInUse } = examination;
   if (examination.machine !== undefined) return machineAdvice(directory, examination);
   if (placeKind === 'file') return fileAdvice(directory, examination);
   if (placeKind === 'aside') return asideAdvice(directory, examination);
   if (isInUse && verdict === 'OK') return 'Its files are intact, and its server runs.';
   if (instance !== undefined && failingTxn === undefined) return instanceAdvice(instance, verdict, state !== undefined);
-  if (kind !== 'quorate') return apacheAdvice(verdict, directory);
+  if (kind !== 'quorate') return apacheAdvice(verdict, logs === undefined ? directory : `${directory} --logs ${logs}`);
   if (failingTxn !== undefined) return txnAdvice(failingTxn, directory);
   const advice = storeAdvice(directory, examination);
   const isAnonymous = state?.ensembleId === undefined && state?.lastZxid === NO_ZXID;
@@ -235,8 +235,8 @@ function storeAdvice(directory: string, { verdict, state, isInUse }: LiveExamina
   }
 }
 
-function apacheAdvice(verdict: Verdict, directory: string): string {
-  const command = `quorate import ${directory} --data DIR --name NAME`;
+function apacheAdvice(verdict: Verdict, source: string): string {
+  const command = `quorate import ${source} --data DIR --name NAME`;
   switch (verdict) {
     case 'OK':
       return `All of it can be imported: ${command}`;

@@ -95,6 +95,13 @@ test('doctor reports on a store that still serves, or whose source it cannot rea
   expect(await run(['doctor', data])).toMatchObject({ code: 0, out: expect.stringContaining('could not be checked') });
 });
 
+test('doctor advises the import of the logs that it has examined', async () => {
+  const logs = empty();
+  cpSync(APACHE, logs, { recursive: true });
+  expect((await run(['doctor', APACHE, '--logs', logs])).out).toContain(`quorate import ${APACHE} --logs ${logs} --data DIR`);
+  expect((await run(['doctor', APACHE])).out).toContain(`quorate import ${APACHE} --data DIR`);
+});
+
 test('import prints a summary, and the result passes doctor and export', async () => {
   const [data, target] = [empty(), join(root, 'target')];
   expect(await run(['import', APACHE, '--data', data, '--name', 'test'])).toEqual({

@@ -27,6 +27,13 @@ test.each(['', 'now', '2.1.2.3', '1.2.2.3', '1.1.2', '1.1.2.3\n', '1.1.900719925
   expect(parseCursor(text)).toBeUndefined();
 });
 
+test('a page of many of the smallest items and changes is read', () => {
+  const cursor = parseCursor('1.1.2.3') as NonNullable<ReturnType<typeof parseCursor>>;
+  const smallest = Array(100).fill({ type: 'DELETED', path: '/' });
+  for (const items of [Array(100).fill({ cursor, changes: [] }), [{ cursor, changes: smallest }]])
+    expect(decodePage(encodePage({ items, end: cursor, hasMore: false }))).toEqual({ items, end: cursor, hasMore: false });
+});
+
 test('the path of a page has its cursor and its subtree', async () => {
   await fc.assert(
     fc.property(fc.oneof(cursors, fc.constant('NOW' as const)), paths, (after, root) => {

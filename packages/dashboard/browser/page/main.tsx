@@ -1,6 +1,6 @@
 /** The page: its header, and the view that the address names. */
 import { type JSX, render } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect } from 'preact/hooks';
 import type { Health } from '../../src/answers/health.js';
 import type { Access } from '../../src/answers/tree.js';
 import { linkTo, useAddress } from './address.js';
@@ -32,10 +32,7 @@ function Page(): JSX.Element {
   const { view: name, query } = useAddress();
   const view = VIEWS.find((known) => known === name) ?? 'health';
   const polled = usePoll('health', view === 'health' ? 400 : 1_000, () => get<Health>('health'));
-  const access = usePoll(view, 10_000, () => get<Access>('access'));
-  const known = useRef<Access>({ mayChange: false });
-  known.current = access.data ?? known.current;
-  const { mayChange, refusal } = known.current;
+  const { mayChange = false, refusal } = usePoll('access', 1_000, () => get<Access>('access')).data ?? {};
   const { data: health, error } = polled;
   const verdict = error ? 'no answer' : health && (health.mayFail === null ? 'down' : `${health.mayFail} may fail`);
   useEffect(() => {

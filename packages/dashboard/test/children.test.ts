@@ -57,7 +57,7 @@ test('a list that outgrows its memory says so, and the cursor and the search rea
     const given = shuffled(2_100, LIST_BYTES_MAX / 2_048);
     await fill(client, given);
     const { page, names, all } = listsOf(client);
-    expect(await page()).toMatchObject({ count: 2_100, listed: 2_040, isCut: true });
+    expect(await page()).toMatchObject({ count: 2_100, listed: 2_032, isCut: true });
     expect((await all()).map((name) => name.slice(0, 6))).toEqual(given.map((name) => name.slice(0, 6)).sort());
     expect(await names({ find: 'n999-' })).toHaveLength(1);
   }));

@@ -12,7 +12,7 @@ const PAGE_SIZE = 50;
 const NAMES_PER_STEP = 10_000;
 
 /** The memory of a list, and that of a name in it without its characters. */
-export const LIST_BYTES_MAX = 16 * 2 ** 20;
+export const LIST_BYTES_MAX = 8 * 2 ** 20;
 const NAME_BYTES = 32;
 
 /** The number of long lists that are kept. */
@@ -60,7 +60,8 @@ export class ChildLists {
     const { names, cutAt } = await (stat.numChildren > SHORT_LIST_MAX
       ? this.#longList(reader, selection, stat)
       : readList(reader, selection, await reader.isSureOfPages()));
-    const from = names.findLastIndex((name) => name <= previous) + 1 + (page - 1) * PAGE_SIZE;
+    const first = names.findIndex((name) => name > previous);
+    const from = (first === -1 ? names.length : first) + (page - 1) * PAGE_SIZE;
     const children = await inBatches(names.slice(from, from + PAGE_SIZE), async (name) => {
       const found = await reader.stat(joinPath(path, name));
       return { name, stat: found === undefined ? null : statOf(found) };

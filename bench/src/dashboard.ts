@@ -1,6 +1,7 @@
 /**
- * What the dashboard costs one server in memory, on whose admin port it is open: a large directory,
- * and an open page. The calls are those of the page, at its pace, without a browser.
+ * What the dashboard costs one server in memory, on whose admin port it is open: the first look at
+ * each view, a large directory, and an open page.
+ * The calls are those of the page, at its pace, without a browser.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@quorate/node';
@@ -15,33 +16,58 @@ import { median, type Report } from './report.js';
 const CHILDREN = 450_000;
 const LOCKS = 200;
 
+/** The sizes of the first part, in which each view is opened once. */
+const CROWD = { children: 100_000, locks: 10_000 };
+
+const TOPICS = ['locks', 'elections', 'jobs', 'values', 'queues', 'limiters', 'partitions', 'machines', 'sessions'];
+
+/** The calls with which each view opens. */
+const OPENINGS: Record<string, readonly string[]> = {
+  health: ['health', 'history'],
+  ...Object.fromEntries(TOPICS.map((topic) => [topic, [`list?topic=${topic}`]])),
+  'locks, filtered': ['list?topic=locks&find=9999'],
+  'one lock': ['line?path=/locks/9999'],
+  tree: ['znode?path=/large', 'children?path=/large'],
+  'tree, searched': ['znode?path=/large', 'children?path=/large&find=9999'],
+  'a script': ['coordination'],
+};
+
 /** The calls of each view, with the pauses between them in milliseconds. */
 const VIEWS: Record<string, Record<string, number>> = {
   health: { health: 400, history: 5_000, access: 10_000 },
-  [`${LOCKS} locks`]: { health: 1_000, coordination: 1_000, access: 10_000 },
+  [`${LOCKS} locks`]: { health: 1_000, 'list?topic=locks': 1_000, access: 10_000 },
   'large directory': { health: 1_000, 'znode?path=/large': 1_000, 'children?path=/large': 1_000, access: 10_000 },
 };
 
-type Call = (route: string) => Promise<void>;
+type Call = (route: string, body?: object) => Promise<void>;
 
-export async function benchDashboard(
-  { timeMs, rounds }: { readonly timeMs: number; readonly rounds: number },
-  report: Report,
-): Promise<void> {
-  const [adminPort] = await freePorts(1);
-  const ours = quorate();
-  const configure: Launcher['configure'] = (...given) => [...ours.configure(...given), `--admin-port=${adminPort}`, '--admin-unrestricted'];
-  await using cluster = await Cluster.create({ ...ours, configure }, ONE_IN_MEMORY);
-  cluster.start();
-  await cluster.serving();
+interface Stage extends AsyncDisposable {
+  readonly cluster: Cluster;
+  readonly client: Client;
+  readonly call: Call;
+}
+
+export async function benchDashboard(options: { readonly timeMs: number; readonly rounds: number }, report: Report): Promise<void> {
+  await benchOpenings(report);
+  await benchOpenPage(options, report);
+}
+
+async function benchOpenings(report: Report): Promise<void> {
+  await using stage = await startStage(CROWD);
+  const { client, call } = stage;
+  report.title(`The dashboard: opening each view, with ${CROWD.locks} held locks and a directory of ${CROWD.children} children`);
+  await client.create('/touched');
+  for (const [version, [name, routes]] of Object.entries(OPENINGS).entries()) {
+    // A change through the dashboard empties its caches.
+    await call('set', { path: '/touched', version, text: '' });
+    report.amounts(name, await beside(client, () => Promise.all(routes.map((route) => call(route)))));
+  }
+}
+
+async function benchOpenPage({ timeMs, rounds }: { readonly timeMs: number; readonly rounds: number }, report: Report): Promise<void> {
+  await using stage = await startStage({ children: CHILDREN, locks: LOCKS });
+  const { cluster, client, call } = stage;
   await prepare('zookeeper', cluster.ports[0] as number);
-  await using client = await connect(`127.0.0.1:${cluster.ports[0]}`);
-  await fill(client);
-  const call: Call = async (route) => {
-    const response = await fetch(`http://127.0.0.1:${adminPort}/dashboard/api/${route}`);
-    const text = await response.text();
-    if (!response.ok) throw new Error(`${route} has failed: ${text}`);
-  };
 
   report.title(`The dashboard: opening a directory of ${CHILDREN} children`);
   await call('health');
@@ -77,15 +103,33 @@ export async function benchDashboard(
   }
 }
 
-async function fill(client: Client): Promise<void> {
+async function startStage({ children, locks }: typeof CROWD): Promise<Stage> {
+  const [adminPort] = await freePorts(1);
+  const ours = quorate();
+  const flags = [`--admin-port=${adminPort}`, '--admin-unrestricted', '--admin-allow-changes'];
+  const configure: Launcher['configure'] = (...given) => [...ours.configure(...given), ...flags];
+  await using stack = new AsyncDisposableStack();
+  const cluster = stack.use(await Cluster.create({ ...ours, configure }, ONE_IN_MEMORY));
+  cluster.start();
+  await cluster.serving();
+  const client = stack.use(await connect(`127.0.0.1:${cluster.ports[0]}`));
   await client.create('/large');
-  for (let from = 0; from < CHILDREN; from += 1_000)
+  for (let from = 0; from < children; from += 1_000)
     await client.multi(Array.from({ length: 1_000 }, (_, index) => ({ op: 'create', path: `/large/child-${from + index}` })));
-  for (let index = 0; index < LOCKS; index++) await new Lock(client, `/locks/${index}`).acquire();
+  for (let from = 0; from < locks; from += 100)
+    await Promise.all(Array.from({ length: 100 }, (_, index) => new Lock(client, `/locks/${from + index}`).acquire()));
+  const call: Call = async (route, body) => {
+    const init = body && { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
+    const response = await fetch(`http://127.0.0.1:${adminPort}/dashboard/api/${route}`, init);
+    const text = await response.text();
+    if (!response.ok) throw new Error(`${route} has failed: ${text}`);
+  };
+  const kept = stack.move();
+  return { cluster, client, call, [Symbol.asyncDispose]: () => kept.disposeAsync() };
 }
 
 /** Times work, and the longest of the reads that another client makes meanwhile. */
-async function beside(client: Client, work: () => Promise<void>): Promise<Record<string, number>> {
+async function beside(client: Client, work: () => Promise<unknown>): Promise<Record<string, number>> {
   const beganMs = performance.now();
   let [tookMs, longestMs] = [0, 0];
   const working = work().finally(() => (tookMs = performance.now() - beganMs));

@@ -6,8 +6,8 @@ import { LEADER_PATH, SESSIONS_PATH, type SessionsReport, STATUS_PATH, sessionPa
 import type { Coordination, JobDetail } from './answers/coordination.js';
 import type { Warning } from './answers/health.js';
 import { ApiError } from './api-error.js';
-import { readCoordination } from './coordination/coordination.js';
 import { readJobDetail } from './coordination/jobs.js';
+import { Lists } from './coordination/lists.js';
 import { coordinatorRoots, type Survey, survey } from './coordination/survey.js';
 import { readWarnings } from './coordination/warnings.js';
 import { IDLE_MS } from './health/health-monitor.js';
@@ -17,9 +17,9 @@ import { type Costed, ThrottledCache } from './throttled-cache.js';
 import { ChildLists } from './tree/children.js';
 import { readVirtual } from './virtual-znodes.js';
 
-/** The rates that the search of the tree, its findings and the warnings may cause. */
+/** The rates that the search of the tree, the list of sessions and the warnings may cause. */
 const SURVEY_REQUESTS_PER_SECOND = 15;
-const COORDINATION_REQUESTS_PER_SECOND = 35;
+const PLACES_REQUESTS_PER_SECOND = 35;
 const WARNING_REQUESTS_PER_SECOND = 10;
 
 const READ_MS_MAX = 10_000;
@@ -35,15 +35,14 @@ const SEARCHES_MAX = 8;
 
 export class Inspector {
   readonly children = new ChildLists();
+  readonly lists: Lists;
   readonly #blueprint: () => Blueprint;
   readonly #clock: Clock;
   readonly #session: OwnSession;
   /** A session without the chroot, for the virtual znodes. */
   readonly #outer: OwnSession;
   readonly #survey: ThrottledCache<Survey>;
-  readonly #coordination: ThrottledCache<Coordination>;
   readonly #warnings: ThrottledCache<readonly Warning[]>;
-  #lastKnown: Coordination | undefined;
   #lastWarnings: readonly Warning[] = [];
   #tasks = 0;
   #searches = 0;
@@ -57,10 +56,14 @@ export class Inspector {
     this.#session = new OwnSession(blueprint);
     this.#outer = chroot === '/' ? this.#session : new OwnSession(blueprint, { chroot: '/' });
     this.#survey = new ThrottledCache(clock, SURVEY_REQUESTS_PER_SECOND, () => this.#costed(survey));
-    this.#coordination = new ThrottledCache(clock, COORDINATION_REQUESTS_PER_SECOND, async () => {
+    const places = new ThrottledCache(clock, PLACES_REQUESTS_PER_SECOND, async () => {
       const found = await this.#survey.get();
-      return this.#costed(async (reader) => readCoordination(reader, { survey: found, root, listed: await this.#listSessions(reader) }));
+      return this.#costed(async (reader) => {
+        const roots = new Set([root ?? [], await coordinatorRoots(reader, found)].flat());
+        return { survey: found, roots: [...roots], listed: await this.#listSessions(reader), atMs: clock.wallNow() };
+      });
     });
+    this.lists = new Lists(clock, (work) => this.read(work), places);
     this.#warnings = new ThrottledCache(clock, WARNING_REQUESTS_PER_SECOND, async () => {
       const roots = root === undefined ? await this.#findRoots() : [root];
       const read = await this.#costed((reader) => readWarnings(reader, roots));
@@ -74,15 +77,8 @@ export class Inspector {
     return [this.#session.id ?? [], this.#outer.id ?? []].flat();
   }
 
-  async coordination(): Promise<Coordination> {
-    try {
-      this.#lastKnown = await this.#coordination.get();
-      return this.#lastKnown;
-    } catch (error) {
-      const known = ApiError.from(error);
-      if (known !== undefined) known.lastKnown = this.#lastKnown;
-      throw known ?? error;
-    }
+  coordination(): Promise<Coordination> {
+    return this.lists.coordination();
   }
 
   async job(path: string): Promise<JobDetail> {
@@ -179,11 +175,11 @@ export class Inspector {
   }
 
   #forget(): void {
-    for (const cache of [this.#survey, this.#coordination, this.#warnings, this.children]) cache.forget();
+    for (const cache of [this.#survey, this.lists, this.#warnings, this.children]) cache.forget();
   }
 
   #costed<T>(work: (reader: Reader) => Promise<T>): Promise<Costed<T>> {
-    return this.read(async (reader) => ({ value: await work(reader), requests: reader.requests }));
+    return this.read((reader) => reader.costOf(work));
   }
 
   /** Apache ZooKeeper would answer a request for a page by closing the connection. */

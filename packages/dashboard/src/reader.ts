@@ -1,9 +1,13 @@
 /** The reads of one task. It counts their cost, and never lists a large directory whole. */
 import { type Client, unless } from '@quorate/client/internal';
 import { isZooKeeperError, NO_ZXID, type Stat } from '@quorate/protocol';
+import type { Costed } from './throttled-cache.js';
 
 /** The number of children up to which a directory is listed by one request. */
 export const SHORT_LIST_MAX = 2_000;
+
+/** The number of names that `listLong` returns. */
+export const LONG_LIST_MAX = 20_000;
 
 /** The number of names or bytes in an answer that cost about as much as a request. */
 const NAMES_PER_REQUEST = 50;
@@ -13,6 +17,15 @@ interface Names {
   readonly children: readonly string[];
   readonly hasMore?: boolean;
 }
+
+interface Listed {
+  readonly names: readonly string[];
+  /** The number of all children. */
+  readonly count: number;
+}
+
+/** Runs reads with a new reader. */
+export type Read = <T>(work: (reader: Reader) => Promise<T>) => Promise<T>;
 
 export class Reader {
   readonly client: Client;
@@ -30,6 +43,16 @@ export class Reader {
     this.#hasPages = hasPages;
   }
 
+  /** Returns a reader for a part of the task, which counts its own cost. */
+  fork(): Reader {
+    return new Reader(this.client, this.options.signal, () => this.hasPages());
+  }
+
+  /** Returns the result of work, with all the requests of this reader. */
+  async costOf<T>(work: (reader: Reader) => Promise<T>): Promise<Costed<T>> {
+    return { value: await work(this), requests: this.requests };
+  }
+
   /** This and the other reads return undefined if the znode is gone or may not be read. */
   stat(path: string): Promise<Stat | undefined> {
     return this.#read(this.client.exists(path, this.options));
@@ -45,7 +68,7 @@ export class Reader {
    * Returns the names in a directory. Of a large one it returns the oldest, or none if the server
    * has no pages.
    */
-  async list(path: string, known?: Stat): Promise<{ readonly names: readonly string[]; readonly count: number } | undefined> {
+  async list(path: string, known?: Stat): Promise<Listed | undefined> {
     const stat = known ?? (await this.stat(path));
     if (stat === undefined || stat.numChildren === 0) return stat && { names: [], count: 0 };
     const isShort = stat.numChildren <= SHORT_LIST_MAX;
@@ -53,6 +76,18 @@ export class Reader {
     const page = await this.#read(isShort ? this.shortList(path) : this.#firstPage(path));
     this.requests += (page?.children.length ?? 0) / NAMES_PER_REQUEST;
     return page && { names: page.children, count: page.hasMore === true ? stat.numChildren : page.children.length };
+  }
+
+  /** Works like `list`, but for directories of up to `namesMax` children. */
+  async listLong(path: string, namesMax = LONG_LIST_MAX): Promise<Listed | undefined> {
+    const stat = await this.stat(path);
+    if (stat === undefined || stat.numChildren === 0) return stat && { names: [], count: 0 };
+    const hasPages = await (stat.numChildren <= SHORT_LIST_MAX ? this.isSureOfPages() : this.hasPages());
+    if (!hasPages && stat.numChildren > namesMax) return { names: [], count: stat.numChildren };
+    const read = hasPages ? this.#pagesUpTo(path, namesMax) : this.client.getChildren(path, this.options);
+    const found: Names | undefined = await this.#read(read);
+    this.requests += (found?.children.length ?? 0) / NAMES_PER_REQUEST;
+    return found && { names: found.children, count: found.hasMore === true ? stat.numChildren : found.children.length };
   }
 
   /** Lists a short directory; only its first page if possible, because its names may be huge. */
@@ -67,6 +102,18 @@ export class Reader {
 
   #firstPage(path: string): Promise<Names> {
     return this.client.childrenPage(path, { after: '', czxid: NO_ZXID, childrenMax: SHORT_LIST_MAX }, this.options);
+  }
+
+  async #pagesUpTo(path: string, namesMax: number): Promise<Names> {
+    const children: string[] = [];
+    let [czxid, hasMore] = [NO_ZXID, true];
+    while (hasMore && children.length < namesMax) {
+      const childrenMax = Math.min(SHORT_LIST_MAX, namesMax - children.length);
+      const page = await this.client.childrenPage(path, { after: children.at(-1) ?? '', czxid, childrenMax }, this.options);
+      children.push(...page.children);
+      ({ czxid, hasMore } = page);
+    }
+    return { children, hasMore };
   }
 
   hasPages(): Promise<boolean> {

@@ -9,44 +9,81 @@ export interface Costed<T> {
 /** The least time for which a result is used again. */
 const REUSE_MS_MIN = 500;
 
+/** The number of results that are kept. Callers may choose the keys. */
+export const RESULTS_MAX = 20_000;
+
+/** Results that are dropped together. */
+interface Round<T> {
+  readonly results: Map<string, Promise<T>>;
+  pending: number;
+  /** The time at which the rate has made up for their requests. */
+  paidAtMs: number;
+  dueAtMs: number;
+}
+
 /**
- * A result that all callers share. The more it has cost, the longer it is used again, so the load
- * on the servers depends on neither the size of the tree nor the number of open pages.
+ * Results that all callers share. The more they have cost together, the longer they are used again,
+ * so the load on the servers depends on neither the size of the tree nor the number of open pages.
  */
-export class ThrottledCache<T> {
+export class ThrottledMap<T> {
   readonly #clock: Clock;
   readonly #requestsPerSecond: number;
-  readonly #read: () => Promise<Costed<T>>;
-  #result: Promise<T> | undefined;
-  #dueAtMs = 0;
+  #round: Round<T> | undefined;
 
-  constructor(clock: Clock, requestsPerSecond: number, read: () => Promise<Costed<T>>) {
+  constructor(clock: Clock, requestsPerSecond: number) {
     this.#clock = clock;
     this.#requestsPerSecond = requestsPerSecond;
-    this.#read = read;
   }
 
-  get(): Promise<T> {
-    if (this.#result !== undefined && this.#clock.now() < this.#dueAtMs) return this.#result;
-    const keepFor = (requests: number): void => {
-      if (this.#result === result) this.#dueAtMs = this.#clock.now() + Math.max(REUSE_MS_MIN, (1_000 * requests) / this.#requestsPerSecond);
-    };
-    const result: Promise<T> = this.#read().then(
-      ({ value, requests }) => {
-        keepFor(requests);
-        return value;
-      },
-      (error) => {
-        keepFor(0);
-        throw error;
-      },
-    );
-    this.#result = result;
-    this.#dueAtMs = Infinity;
+  get(key: string, read: () => Promise<Costed<T>>): Promise<T> {
+    if (this.#round !== undefined && this.#isOver(this.#round)) this.forget();
+    this.#round ??= { results: new Map(), pending: 0, paidAtMs: -Infinity, dueAtMs: -Infinity };
+    const round = this.#round;
+    const result = round.results.get(key) ?? this.#charge(round, read);
+    round.results.set(key, result);
     return result;
   }
 
   forget(): void {
-    this.#result = undefined;
+    this.#round = undefined;
+  }
+
+  #isOver({ results, pending, dueAtMs }: Round<T>): boolean {
+    return results.size > RESULTS_MAX || (pending === 0 && this.#clock.now() >= dueAtMs);
+  }
+
+  async #charge(round: Round<T>, read: () => Promise<Costed<T>>): Promise<T> {
+    round.pending++;
+    try {
+      const { value, requests } = await read();
+      round.paidAtMs = Math.max(round.paidAtMs, this.#clock.now()) + (1_000 * requests) / this.#requestsPerSecond;
+      return value;
+    } catch (error) {
+      // A failure must not be repeated for as long as the other results would have lasted.
+      round.paidAtMs = -Infinity;
+      throw error;
+    } finally {
+      round.pending--;
+      round.dueAtMs = Math.max(round.paidAtMs, this.#clock.now() + REUSE_MS_MIN);
+    }
+  }
+}
+
+/** A `ThrottledMap` of one result. */
+export class ThrottledCache<T> {
+  readonly #map: ThrottledMap<T>;
+  readonly #read: () => Promise<Costed<T>>;
+
+  constructor(clock: Clock, requestsPerSecond: number, read: () => Promise<Costed<T>>) {
+    this.#map = new ThrottledMap(clock, requestsPerSecond);
+    this.#read = read;
+  }
+
+  get(): Promise<T> {
+    return this.#map.get('', this.#read);
+  }
+
+  forget(): void {
+    this.#map.forget();
   }
 }

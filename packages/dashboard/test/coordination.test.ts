@@ -138,7 +138,8 @@ test('whatever the size of the tree and the number of pages, the servers get few
     const [before, watches] = [received(), ensemble.reportingServer?.watchCount];
     const seconds = 300;
     for (let second = 0; second < seconds; second++) await Promise.all([pass(1_000), inspector.coordination(), inspector.coordination()]);
-    expect((received() - before) / seconds - renewalsPerSecond).toBeLessThan(56);
+    // About 18 of them find out at which of the 300 locks somebody waits.
+    expect((received() - before) / seconds - renewalsPerSecond).toBeLessThan(75);
     expect(ensemble.reportingServer?.watchCount).toBe(watches);
     // The sessions lead to locks that the search does not reach.
     const { locks, gaps } = await inspector.coordination();

@@ -39,6 +39,18 @@ test('locks and leaders have their names, their instances and their ages', async
   expect(sessions.find(({ id }) => id === locks[0]?.holders[0]?.session)?.owns[0]?.role).toBe('holds the lock customer/7 ä');
 });
 
+test('the filter finds the last of many locks by a name that is stored under a hash', async () => {
+  const world = await World.start();
+  const { coordinator } = await world.join();
+  for (let index = 0; index < 210; index++) coordinator.locks.request(`${'x'.repeat(600)} no. ${index}.`, never).catch(() => {});
+  await world.pass(1_000);
+  const { lists } = partsOf(coordinator).inspector;
+  const { rows } = await world.settled(lists.page('locks', { find: '', page: 5 }));
+  const { name, path } = rows.at(-1) as { name: string; path: string };
+  expect((await world.settled(lists.page('locks', { find: name.slice(600), page: 1 }))).rows).toMatchObject([{ path }]);
+  expect(await world.settled(lists.line(path, 1))).toMatchObject({ name, contenders: [{ instance, position: 1 }] });
+});
+
 test('a coordinator at the default root is found in a crowded tree, and after the search', async () => {
   const world = await World.start();
   const { operator } = world;

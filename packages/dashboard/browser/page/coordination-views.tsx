@@ -1,26 +1,21 @@
 /** The views of everything that coordinators and recipes store, and of the sessions. */
 import type { ComponentChildren, JSX } from 'preact';
-import { useContext } from 'preact/hooks';
-import type { Contender, Coordination, Line, Machine, Queue, Replica, Session, Topic, Value } from '../../src/answers/coordination.js';
-import type { TaskQueue } from '../../src/answers/queues.js';
+import { useContext, useRef } from 'preact/hooks';
+import type { List, Machine, Replica, Rows, Session, Topic, Value } from '../../src/answers/coordination.js';
 import { useAddress } from './address.js';
 import { get, post, usePoll } from './api.js';
 import { Change, Dialog } from './dialogs.js';
 import { Jobs } from './job-views.js';
-import { Filter } from './lists.js';
+import { Lines } from './line-views.js';
+import { Filter, Pager, usePage } from './lists.js';
 import { PartitionGroups } from './partition-views.js';
 import { Badge, PathLink, SessionLink, Shared, Table, Trouble, When } from './parts.js';
 import { Limiters, Queues } from './queue-views.js';
-import { counted, duration, localTime, size } from './words.js';
-
-type Rows = Omit<Coordination, 'queues'> & { readonly queues: readonly (TaskQueue | Queue)[] };
+import { counted, duration, size } from './words.js';
 
 const TOPICS: { readonly [T in Topic]: { readonly none: string; show(props: { readonly rows: Rows[T] }): JSX.Element } } = {
-  locks: { none: 'Nobody holds a lock.', show: ({ rows }) => <Lines rows={rows} words={['Lock', 'Holder', 'Held for', 'Waiting']} /> },
-  elections: {
-    none: 'Nobody leads.',
-    show: ({ rows }) => <Lines rows={rows} words={['Election', 'Leader', 'Leads for', 'Standing by']} />,
-  },
+  locks: { none: 'Nobody holds a lock.', show: ({ rows }) => <Lines rows={rows} topic="locks" /> },
+  elections: { none: 'Nobody leads.', show: ({ rows }) => <Lines rows={rows} topic="elections" /> },
   jobs: { none: 'No job is scheduled.', show: Jobs },
   values: { none: 'No value is set.', show: Values },
   queues: { none: 'No queue was found.', show: Queues },
@@ -31,78 +26,34 @@ const TOPICS: { readonly [T in Topic]: { readonly none: string; show(props: { re
 };
 
 export function CoordinationView({ topic }: { readonly topic: Topic }): JSX.Element {
-  const polled = usePoll('coordination', 1_000, () => get<Coordination>('coordination'));
-  const { find = '' } = useAddress().query;
+  const find = useAddress().query.find?.trim() ?? '';
+  const page = usePage();
+  const polled = usePoll(`${topic} ${page} ${find}`, 1_000, () => get<List>('list', { topic, find, page: String(page) }));
   const { data } = polled;
-  if (data === undefined) return <Trouble of={polled} />;
-  const all: readonly object[] = topic === 'queues' ? [...data.taskQueues, ...data.queues] : data[topic];
-  const rows = all.filter((row) => textsOf(row).some((text) => text.toLowerCase().includes(find.trim().toLowerCase())));
+  // The pager stays while the next page is read, so that its button keeps the focus.
+  const pages = useRef(0);
+  pages.current = data?.pages ?? pages.current;
   const { none, show: Show } = TOPICS[topic];
+  const emptiness = page > 1 || pages.current > 1 ? 'This page is empty.' : find === '' ? none : 'Nothing matches the filter.';
   return (
     <>
-      <Trouble of={polled} />
       <div class="bar">
-        <Filter key={topic} label="Filter" />
-        <small>
-          {rows.length} of {all.length}, read <When atMs={data.atMs} />
-        </small>
+        <Filter label="Filter" />
+        <Pager pages={pages.current} />
+        {data && (
+          <small>
+            {data.count.toLocaleString()} found, read <When atMs={data.atMs} />
+          </small>
+        )}
       </div>
-      {rows.length > 0 ? <Show rows={rows as never} /> : <p class="empty">{all.length === 0 ? none : 'Nothing matches the filter.'}</p>}
-      {data.gaps
-        .filter((gap) => (gap.topic ?? topic) === topic)
-        .map(({ text }) => (
-          <p key={text} class="muted">
-            {text}
-          </p>
-        ))}
-    </>
-  );
-}
-
-function textsOf(value: unknown): string[] {
-  return typeof value === 'string' ? [value] : typeof value === 'object' ? Object.values(value ?? {}).flatMap(textsOf) : [];
-}
-
-function Lines({
-  rows,
-  words,
-}: {
-  readonly rows: readonly Line[];
-  readonly words: readonly [string, string, string, string];
-}): JSX.Element {
-  const { nowMs } = useContext(Shared);
-  const [name, holder, age, waiting] = words;
-  const columns: Record<string, (line: Line) => ComponentChildren> = {
-    [name]: (line) => <PathLink path={line.path}>{line.name}</PathLink>,
-    [holder]: ({ holders, holderCount }) => <Contenders some={holders} count={holderCount} />,
-    [age]: ({ holders: [first] }) =>
-      first && <time title={`since ${localTime(first.sinceAtMs)}`}>{duration(nowMs - first.sinceAtMs)}</time>,
-    [waiting]: ({ waiters, waiterCount }) =>
-      waiterCount === 0 ? <span class="muted">nobody</span> : <Contenders some={waiters} count={waiterCount} hasAges />,
-  };
-  return <Table rows={rows} keyOf={({ path }) => path} columns={columns} />;
-}
-
-function Contenders({
-  some,
-  count,
-  hasAges,
-}: {
-  readonly some: readonly Contender[];
-  readonly count: number;
-  readonly hasAges?: true;
-}): JSX.Element {
-  const { nowMs } = useContext(Shared);
-  return (
-    <ul>
-      {some.map(({ path, session, instance, isShared, sinceAtMs }) => (
-        <li key={path}>
-          <SessionLink id={session}>{instance}</SessionLink> {isShared && <Badge tone="muted">shared</Badge>}{' '}
-          {hasAges && <small>for {duration(nowMs - sinceAtMs)}</small>}
-        </li>
+      <Trouble of={polled} />
+      {data && (data.rows.length > 0 ? <Show rows={data.rows as never} /> : <p class="empty">{emptiness}</p>)}
+      {data?.gaps.map(({ text }) => (
+        <p key={text} class="muted">
+          {text}
+        </p>
       ))}
-      {count > some.length && <li class="muted">and {(count - some.length).toLocaleString()} more</li>}
-    </ul>
+    </>
   );
 }
 

@@ -9,6 +9,7 @@ import { CoordinationView } from './coordination-views.js';
 import { Dialogs } from './dialogs.js';
 import { HealthView, toneOf, troubled } from './health-view.js';
 import { JobView } from './job-views.js';
+import { LineView } from './line-views.js';
 import { Badge, Shared, Trouble } from './parts.js';
 import { QueueView } from './queue-page.js';
 import { TreeView } from './tree-view.js';
@@ -82,8 +83,10 @@ function Page(): JSX.Element {
             <JobView path={query.path} />
           ) : view === 'queues' && query.path ? (
             <QueueView key={query.path} path={query.path} />
+          ) : (view === 'locks' || view === 'elections') && query.path ? (
+            <LineView key={query.path} topic={view} path={query.path} />
           ) : (
-            <CoordinationView topic={view} />
+            <CoordinationView key={view} topic={view} />
           )}
         </main>
       </Dialogs>

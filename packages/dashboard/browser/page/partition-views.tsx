@@ -7,9 +7,14 @@ import { counted } from './words.js';
 export function PartitionGroups({ rows }: { readonly rows: readonly PartitionGroup[] }): JSX.Element {
   const columns: Record<string, (group: PartitionGroup) => ComponentChildren> = {
     Group: ({ path, name }) => <PathLink path={path}>{name}</PathLink>,
-    Size: ({ count, readCount, hasEqualLists }) => (
+    Size: ({ count, readCount, memberCount, readMemberCount, hasEqualLists }) => (
       <>
         {counted(count, 'partition')} {readCount < count && <small>only {readCount} are read</small>}{' '}
+        {readMemberCount < memberCount && (
+          <small>
+            only the lists of {readMemberCount} of {counted(memberCount, 'member')} are read
+          </small>
+        )}{' '}
         {!hasEqualLists && <Badge tone="amber">the lists differ</Badge>}
       </>
     ),

@@ -19,7 +19,27 @@ export interface Coordination {
   readonly gaps: readonly Gap[];
 }
 
-export type Topic = 'locks' | 'elections' | 'jobs' | 'values' | 'queues' | 'limiters' | 'partitions' | 'machines' | 'sessions';
+export const TOPICS = ['locks', 'elections', 'jobs', 'values', 'queues', 'limiters', 'partitions', 'machines', 'sessions'] as const;
+export type Topic = (typeof TOPICS)[number];
+
+/** The rows of each topic. */
+export interface Rows extends Pick<Coordination, Exclude<Topic, 'queues'>> {
+  readonly queues: readonly (TaskQueue | Queue)[];
+}
+
+export type Row = Rows[Topic][number];
+
+/** A page of the things of one topic that match a filter. */
+export interface List {
+  /** The time at which its oldest part was read. */
+  readonly atMs: number;
+  readonly rows: readonly Row[];
+  /** The number of matches. It may include things on other pages that are gone or not in use. */
+  readonly count: number;
+  readonly pages: number;
+  /** The reasons why the list or the filter may have missed something. */
+  readonly gaps: readonly Gap[];
+}
 
 export interface Gap {
   /** The list that it concerns; absent if it concerns all. `queues` stands for both kinds. */
@@ -39,6 +59,17 @@ export interface Line {
   readonly waiterCount: number;
 }
 
+/** A page of all who stand in a line. */
+export interface LineDetail extends Omit<Line, 'holders' | 'waiters'> {
+  /** The first has the position 1. Those up to `holderCount` are the holders. */
+  readonly contenders: readonly (Contender & { readonly position: number })[];
+  readonly pages: number;
+  /** The number of further znodes in a line that is too long to be listed. */
+  readonly unlistedCount: number;
+  /** True if an ACL hides the line or some of its members. */
+  readonly wasRefused: boolean;
+}
+
 export interface Contender {
   readonly path: string;
   readonly session: string;
@@ -55,6 +86,9 @@ export interface PartitionGroup {
   /** The number of partitions that any member lists, and of those whose owners were read. */
   readonly count: number;
   readonly readCount: number;
+  /** The number of members, and of those whose lists were read. */
+  readonly memberCount: number;
+  readonly readMemberCount: number;
   readonly hasEqualLists: boolean;
   /** The owners. `instance` is what each has published. */
   readonly owners: readonly (Participant & { readonly partitions: readonly string[] })[];

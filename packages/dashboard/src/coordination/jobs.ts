@@ -1,5 +1,4 @@
 /** Reads the record and the history of a coordinator's job (docs/reference/data-formats.md). */
-import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, joinPath, parentOf, type Stat } from '@quorate/protocol';
 import {
   type Fields,
@@ -41,16 +40,6 @@ export async function readJob(reader: Reader, path: string, name: string): Promi
   return { name, path, ...jobOf(fieldsOf(found.text), await readChildren(reader, path, found.stat), reader.client.clock.wallNow()) };
 }
 
-/** Adds the requests for runs that wait. It costs little if there are none. */
-export async function withRequests(reader: Reader, jobs: readonly Job[]): Promise<Job[]> {
-  const requested = new Set<string>();
-  for (const folder of new Set(jobs.map(({ path }) => parentOf(besideJob(path, 'job-requests')))))
-    for (const name of (await reader.list(folder))?.names ?? []) requested.add(joinPath(folder, name));
-  return inBatches(jobs, async (job) =>
-    requested.has(besideJob(job.path, 'job-requests')) ? { ...job, requestedAtMs: await requestedAtMs(reader, job.path) } : job,
-  );
-}
-
 export async function readJobDetail(reader: Reader, path: string): Promise<JobDetail | undefined> {
   const found = await reader.text(path);
   if (found === undefined) return undefined;
@@ -83,7 +72,7 @@ export function besideJob(path: string, folder: 'job-history' | 'job-requests'):
   return joinPath(joinPath(above(above(path)), folder), baseNameOf(path) || '-');
 }
 
-async function requestedAtMs(reader: Reader, path: string): Promise<number | undefined> {
+export async function requestedAtMs(reader: Reader, path: string): Promise<number | undefined> {
   return (await reader.stat(besideJob(path, 'job-requests')))?.ctime;
 }
 

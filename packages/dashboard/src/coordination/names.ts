@@ -25,7 +25,7 @@ export function parseMember(name: string): LineMember | undefined {
   return { name, sequence: Number(digits) >>> 0, mode: read ? 'shared' : 'exclusive', isCandidate: latch !== undefined };
 }
 
-export type DirectoryKind = 'coordinator' | 'machine' | 'summarized' | 'queue' | 'line';
+export type DirectoryKind = 'coordinator' | 'machine' | 'summarized' | 'queue' | 'lock' | 'election';
 
 /** Returns what a directory is, by the names of its children; undefined if they say nothing. */
 export function kindOf(names: readonly string[]): DirectoryKind | undefined {
@@ -33,5 +33,7 @@ export function kindOf(names: readonly string[]): DirectoryKind | undefined {
   if (has('locks', 'leaders', 'jobs', 'values')) return 'coordinator';
   if (has('head', 'log', 'snapshots', 'replicas')) return has('summary') ? 'summarized' : 'machine';
   if (names.length > 0 && names.every((name) => QUEUE_ITEM.test(name))) return 'queue';
-  return names.some((name) => parseMember(name) !== undefined) ? 'line' : undefined;
+  const members = names.flatMap((name) => parseMember(name) ?? []);
+  if (members.length === 0) return undefined;
+  return members.some(({ isCandidate }) => isCandidate) ? 'election' : 'lock';
 }

@@ -6,7 +6,7 @@ import type { PartitionGroup } from '../answers/coordination.js';
 import type { Participant } from '../answers/queues.js';
 import type { Reader } from '../reader.js';
 import { instanceIn, textIn } from './fields.js';
-import { parseMember } from './names.js';
+import { membersOf } from './lines.js';
 
 /** The number of members whose lists are read, and of partitions whose owners are. */
 const MEMBERS_MAX = 100;
@@ -15,13 +15,11 @@ const PARTITIONS_MAX = 256;
 /** Returns undefined if the group has no member. */
 export async function readPartitions(reader: Reader, path: string, name: string): Promise<PartitionGroup | undefined> {
   const directory = joinPath(path, MEMBERS);
-  const members = (await reader.list(directory))?.names.slice(0, MEMBERS_MAX) ?? [];
-  const records = new Set<string>();
-  for (const member of members) {
-    const found = await reader.text(joinPath(directory, member));
-    if (found !== undefined) records.add(found.text);
-  }
-  if (records.size === 0) return undefined;
+  const { names = [], count: memberCount = 0 } = (await reader.list(directory)) ?? {};
+  const members = names.slice(0, MEMBERS_MAX);
+  const texts = await inBatches(members, (member) => reader.text(joinPath(directory, member)));
+  const records = new Set(texts.flatMap((found) => found?.text ?? []));
+  if (records.size === 0 && memberCount <= MEMBERS_MAX) return undefined;
   const all = new Set([...records].flatMap((record) => decodeMemberRecord(record) ?? []));
   const read = [...all].slice(0, PARTITIONS_MAX);
   const found = await inBatches(read, (partition) => readOwner(reader, joinPath(joinPath(path, PARTITIONS), partition)));
@@ -33,13 +31,13 @@ export async function readPartitions(reader: Reader, path: string, name: string)
     else owners.set(owner.session, { ...owner, partitions: [...(owners.get(owner.session)?.partitions ?? []), partition] });
   }
   const bySession = [...owners.values()].sort((a, b) => (a.session < b.session ? -1 : 1));
-  return { name, path, count: all.size, readCount: read.length, hasEqualLists: records.size === 1, owners: bySession, unowned };
+  const counts = { count: all.size, readCount: read.length, memberCount, readMemberCount: members.length };
+  return { name, path, ...counts, hasEqualLists: records.size <= 1, owners: bySession, unowned };
 }
 
 async function readOwner(reader: Reader, lock: string): Promise<Participant | undefined> {
   if (pathFault(lock) !== undefined) return undefined;
-  const line = (await reader.list(lock))?.names.flatMap((name) => parseMember(name) ?? []) ?? [];
-  const [first] = line.sort((a, b) => a.sequence - b.sequence);
+  const [first] = membersOf((await reader.list(lock))?.names ?? []);
   if (first === undefined) return undefined;
   const path = joinPath(lock, first.name);
   const found = await reader.text(path);

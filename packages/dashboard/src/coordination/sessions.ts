@@ -1,8 +1,10 @@
 /** Finds what each session owns, from the server's list and from the znodes that were read. */
-import { parentOf } from '@quorate/protocol';
+import { baseNameOf, parentOf } from '@quorate/protocol';
 import type { SessionsReport } from '@quorate/server/internal';
 import type { Coordination, Session } from '../answers/coordination.js';
 import type { Participant } from '../answers/queues.js';
+import type { Entry } from './catalog.js';
+import { parseMember } from './names.js';
 
 /** The number of ephemerals that are named for a session. */
 const OWNED_MAX = 20;
@@ -13,15 +15,27 @@ interface SessionDraft {
   readonly roles: Map<string, string | undefined>;
 }
 
-/** @param owners the sessions of further ephemerals, by path. */
-export function sessionsOf(
-  found: Pick<Coordination, 'locks' | 'elections' | 'jobs' | 'machines' | 'taskQueues' | 'limiters' | 'partitions'>,
-  listed: SessionsReport['sessions'],
-  owners: ReadonlyMap<string, string>,
-): Session[] {
-  const { locks, elections, jobs, machines, taskQueues, limiters, partitions } = found;
+/** The things that were read, from which the meanings of ephemerals follow. */
+export interface Belongings extends Omit<Coordination, 'atMs' | 'values' | 'queues' | 'sessions' | 'gaps'> {
+  /** All locks and elections by their paths, also those that were not read. */
+  readonly lines: ReadonlyMap<string, Entry>;
+  /** The sessions of further ephemerals, by path. */
+  readonly owners: ReadonlyMap<string, string>;
+}
+
+/** @param report the server's list, which may be newer than the belongings. */
+export function sessionsOf(belongings: Belongings, report: SessionsReport | undefined): Session[] {
+  const { locks, elections, jobs, machines, taskQueues, limiters, partitions, lines, owners } = belongings;
+  const listed = report?.sessions ?? [];
+  const reports = new Map(listed.map((each) => [each.id, each]));
+  const isGone = (session: string, path: string): boolean => {
+    const known = reports.get(session);
+    if (known === undefined) return report?.count === listed.length;
+    return known.ephemerals.length === known.ephemeralCount && !known.ephemerals.includes(path);
+  };
   const drafts = new Map<string, SessionDraft>(listed.map(({ id }) => [id, { roles: new Map() }]));
   const note = (session: string, path: string, role?: string, instance?: string): void => {
+    if (isGone(session, path)) return;
     const draft: SessionDraft = drafts.get(session) ?? { roles: new Map() };
     drafts.set(session, draft);
     draft.instance ||= instance;
@@ -51,13 +65,23 @@ export function sessionsOf(
   const others = [...listed.flatMap(({ id, ephemerals }) => ephemerals.map((path) => [path, id] as const)), ...owners];
   for (const [path, session] of others) {
     const job = jobsByPath.get(parentOf(path));
-    note(session, path, job === undefined ? replicaRoles.get(parentOf(path)) : `runs the job ${job.name}`, job?.lastRun?.instance);
+    const line = lines.get(parentOf(path));
+    const member = line && parseMember(baseNameOf(path));
+    if (job !== undefined) note(session, path, `runs the job ${job.name}`, job.lastRun?.instance);
+    else if (line !== undefined && member !== undefined) note(session, path, roleIn(line, member.sequence), member.instance);
+    else note(session, path, replicaRoles.get(parentOf(path)));
   }
-  const reports = new Map(listed.map((report) => [report.id, report]));
   const sessions = [...drafts].map(([id, { instance, roles }]): Session => {
     const { address, timeoutMs, ephemeralCount = 0 } = reports.get(id) ?? {};
     const owns = [...roles].slice(0, OWNED_MAX).map(([path, role]) => ({ path, role }));
     return { id, instance: instance || undefined, address, timeoutMs, owns, ownedCount: Math.max(ephemeralCount, roles.size) };
   });
   return sessions.sort((a, b) => Number(b.ownedCount > 0) - Number(a.ownedCount > 0) || (a.id < b.id ? -1 : 1));
+}
+
+/** Returns the role of a member of a line that was not read. */
+function roleIn({ kind, name, standing }: Entry, sequence: number): string {
+  const isHolder = sequence < (standing?.holdersBelow ?? 1);
+  if (kind === 'leaders') return `${isHolder ? 'leads' : 'takes part in'} ${name}`;
+  return `${isHolder ? 'holds' : 'holds or waits for'} the lock ${name}`;
 }

@@ -3,7 +3,7 @@ import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, formatSessionId, joinPath, parentOf } from '@quorate/protocol';
 import { DEFAULT_ROOT } from '@quorate/recipes/internal';
 import type { Reader } from '../reader.js';
-import { type DirectoryKind, kindOf } from './names.js';
+import { type DirectoryKind, kindOf, parseMember } from './names.js';
 
 /** The number of znodes that a survey visits, and of those in one directory. */
 export const VISITS_MAX = 2_000;
@@ -66,7 +66,7 @@ export async function coordinatorRoots(reader: Reader, found: Survey): Promise<s
 function isExplained(kind: DirectoryKind | undefined, name: string): boolean {
   if (kind === 'coordinator')
     return ['locks', 'leaders', 'jobs', 'job-history', 'job-requests', 'values', 'machines', 'partitions'].includes(name);
-  return kind !== undefined && (kind !== 'line' || kindOf([name]) === 'line');
+  return kind === 'lock' || kind === 'election' ? parseMember(name) !== undefined : kind !== undefined;
 }
 
 /** Takes from all lists in turn, so that a limit cuts the long ones first. */

@@ -1,9 +1,9 @@
 /** The routes of the JSON API (docs/reference/dashboard-api.md). */
-import type { Coordination } from '../answers/coordination.js';
+import { type Coordination, type List, TOPICS } from '../answers/coordination.js';
 import type { Health } from '../answers/health.js';
 import { badRequest } from '../api-error.js';
 import { orderJob } from '../coordination/orders.js';
-import { type ApiCall, noResult, orderRoute, pathIn, type Route } from './api-call.js';
+import { type ApiCall, noResult, optionalText, orderRoute, pathIn, type Route } from './api-call.js';
 import { queueChanges, queueReads } from './queue-routes.js';
 import { treeChanges, treeReads } from './tree-routes.js';
 
@@ -13,6 +13,8 @@ export const reads = new Map<string, Route>([
   ['health', health],
   ['history', ({ monitor }) => monitor.history()],
   ['coordination', coordination],
+  ['list', list],
+  ['line', (call) => call.inspector().lists.line(pathIn(call), pageIn(call))],
   ['job', (call) => call.inspector().job(pathIn(call))],
   ...queueReads,
   ...treeReads,
@@ -36,10 +38,27 @@ async function health({ monitor, inspector, mayInspect }: ApiCall): Promise<Heal
   return { ...found, warnings: [...found.warnings, ...(await inspector().warnings())] };
 }
 
-async function coordination({ inspector, monitor }: ApiCall): Promise<Coordination> {
-  const found = await inspector().coordination();
-  const own = [...inspector().sessions, ...monitor.sessions];
+async function coordination(call: ApiCall): Promise<Coordination> {
+  const found = await call.inspector().coordination();
+  const own = ownSessions(call);
   return { ...found, sessions: found.sessions.filter(({ id }) => !own.includes(id)) };
+}
+
+function list(call: ApiCall): Promise<List> {
+  const { lists } = call.inspector();
+  const topic = TOPICS.find((known) => known === call.fields.topic);
+  if (topic === undefined) throw badRequest(`topic must be one of ${TOPICS.join(', ')}`);
+  return lists.page(topic, { find: optionalText(call, 'find')?.trim() ?? '', page: pageIn(call) }, () => ownSessions(call));
+}
+
+function ownSessions({ inspector, monitor }: ApiCall): string[] {
+  return [...inspector().sessions, ...monitor.sessions];
+}
+
+function pageIn(call: ApiCall): number {
+  const page = optionalText(call, 'page') ?? '1';
+  if (!/^[1-9]\d{0,8}$/.test(page)) throw badRequest('page must be a whole number, from 1');
+  return Number(page);
 }
 
 function sessionIn({ fields: { id } }: ApiCall): bigint {

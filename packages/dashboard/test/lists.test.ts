@@ -95,6 +95,15 @@ test.each([
   }),
 );
 
+test('a search of the other columns says how old they are, and does not make a name older', () =>
+  inVirtualTime({ servers: 1 }, async ({ client, inspector, pass }) => {
+    await hold(client, '/locks', 150);
+    const { atMs } = await list(inspector, 'locks', { find: 'nobody' });
+    await pass(5_000);
+    expect((await list(inspector, 'locks', { find: 'nobody' })).atMs - atMs).toBeLessThan(1_000);
+    expect((await list(inspector, 'locks', { find: 'n7.' })).atMs - atMs).toBeGreaterThanOrEqual(5_000);
+  }));
+
 test('elections are told from locks, also as neighbors, and the last of many is found', () =>
   inVirtualTime({ servers: 1 }, async ({ client, inspector }) => {
     await hold(client, '/votes', 230, 'latch-');

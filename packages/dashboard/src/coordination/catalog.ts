@@ -130,7 +130,7 @@ function recipesOf({ survey, roots, listed }: Places, kind: Kind): string[] {
   return outside([...pathsOf(survey, kind === 'locks' ? 'lock' : 'election'), ...members.map(parentOf)], 'locks', 'leaders', 'partitions');
 }
 
-/** Returns the directories that may have further lines. The survey and the sessions name only the first. */
+/** Returns the directories that may have further lines. The survey names only the first. */
 function crowdedFolders(lines: readonly string[]): string[] {
   const counts = new Map<string, number>();
   for (const folder of lines.filter((path) => path !== '/').map(parentOf)) counts.set(folder, (counts.get(folder) ?? 0) + 1);

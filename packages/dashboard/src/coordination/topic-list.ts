@@ -15,7 +15,7 @@ import { byUrgency, READ_MAX, READERS } from './rows.js';
 /** The rates that the names, the rows that are shown, and those that are searched may cause. */
 const NAMES_REQUESTS_PER_SECOND = 35;
 const ROWS_REQUESTS_PER_SECOND = 35;
-const SEARCH_REQUESTS_PER_SECOND = 20;
+const SEARCH_REQUESTS_PER_SECOND = 35;
 
 interface Dated<T> {
   readonly value: T;
@@ -24,6 +24,12 @@ interface Dated<T> {
 }
 
 type RowCache = ThrottledMap<Dated<Row | undefined>>;
+
+interface Search {
+  readonly found: readonly Entry[];
+  /** The rows that were searched, unless names alone have matched. They make the answer older. */
+  readonly basis: readonly Dated<unknown>[];
+}
 
 export class TopicList {
   readonly #catalogs: readonly Catalog[];
@@ -45,12 +51,12 @@ export class TopicList {
       const contents = await dated(this.#contents, '', reader, (own) => this.#readContents(own, places));
       const { entries } = contents.value;
       const used = entries.filter(({ standing }) => !standing?.isEmpty);
-      const found = find === '' ? used : await this.#search(reader, entries, used, find);
+      const { found, basis } = find === '' ? { found: used, basis: [] } : await this.#search(reader, entries, used, find);
       const { shown, pages } = pageOf(found, page);
       const read = await readRows(this.#shown, reader, shown);
       const rows = read.flatMap(({ value }) => value ?? []);
       if (shown[0]?.kind === 'locks') (rows as Line[]).sort(byUrgency);
-      const parts = [contents, ...read];
+      const parts = [contents, ...basis, ...read];
       const wasRefused = parts.some((part) => part.wasRefused);
       const gaps = [...contents.value.gaps, ...commonGaps(places, wasRefused)];
       if (find !== '' && used.length > READ_MAX)
@@ -71,8 +77,8 @@ export class TopicList {
     return { entries: all.flatMap(({ entries }) => entries), gaps: all.flatMap(({ gaps }) => gaps) };
   }
 
-  /** Searches all names, also of lines that were empty at the census, and the first rows in full. */
-  async #search(reader: Reader, entries: readonly Entry[], used: readonly Entry[], find: string): Promise<Entry[]> {
+  /** Searches all names, also of lines that seem empty, and the first rows in full. */
+  async #search(reader: Reader, entries: readonly Entry[], used: readonly Entry[], find: string): Promise<Search> {
     const matches = matcherOf(find);
     const isNamed = ({ name, path }: Entry): boolean => matches(name) || matches(path);
     const others = used.slice(0, READ_MAX).filter((entry) => !isNamed(entry));
@@ -80,7 +86,8 @@ export class TopicList {
     const rows = await readRows(used.length > PAGE_SIZE ? this.#searched : this.#shown, reader, others);
     const hits = new Set(others.filter((_, at) => matches(rows[at]?.value)));
     const found = entries.filter((entry) => hits.has(entry) || isNamed(entry));
-    return [...found.filter(({ standing }) => !standing?.isEmpty), ...found.filter(({ standing }) => standing?.isEmpty)];
+    const isIdle = ({ standing }: Entry): number => Number(standing?.isEmpty === true);
+    return { found: found.sort((a, b) => isIdle(a) - isIdle(b)), basis: hits.size === 0 && found.length > 0 ? [] : rows };
   }
 }
 

@@ -105,15 +105,16 @@ export class Reader {
   }
 
   async #pagesUpTo(path: string, namesMax: number): Promise<Names> {
-    const children: string[] = [];
-    let [czxid, hasMore] = [NO_ZXID, true];
-    while (hasMore && children.length < namesMax) {
-      const childrenMax = Math.min(SHORT_LIST_MAX, namesMax - children.length);
-      const page = await this.client.childrenPage(path, { after: children.at(-1) ?? '', czxid, childrenMax }, this.options);
-      children.push(...page.children);
-      ({ czxid, hasMore } = page);
+    // A server begins its pages anew if the last child of one is deleted.
+    const names = new Set<string>();
+    let [after, czxid, hasMore] = ['', NO_ZXID, true];
+    while (hasMore && names.size < namesMax) {
+      const childrenMax = Math.min(SHORT_LIST_MAX, namesMax - names.size);
+      const page = await this.client.childrenPage(path, { after, czxid, childrenMax }, this.options);
+      for (const name of page.children) names.add(name);
+      [after, czxid, hasMore] = [page.children.at(-1) ?? '', page.czxid, page.hasMore];
     }
-    return { children, hasMore };
+    return { children: [...names], hasMore };
   }
 
   hasPages(): Promise<boolean> {

@@ -143,8 +143,8 @@ test('whatever the size of the tree and the number of pages, the servers get few
     expect(ensemble.reportingServer?.watchCount).toBe(watches);
     // The sessions lead to locks that the search does not reach.
     const { locks, gaps } = await inspector.coordination();
-    expect(locks.length).toBeGreaterThan(15);
-    expect(gaps).toEqual([{ text: expect.stringContaining('The tree is large') }]);
+    expect(locks).toHaveLength(200);
+    expect(gaps).toMatchObject([{ topic: 'locks' }, { text: expect.stringContaining('The tree is large') }]);
   }));
 
 test('a session is ended, and the leadership handed over, from any server', () =>

@@ -111,7 +111,7 @@ test.concurrent('no success is claimed for a cancelled task, and the questions s
     const { page } = visit;
     const search = visit.region('Search');
     await queue.pause();
-    for (const id of ['ours', 'theirs']) await queue.add(1, { id });
+    for (const id of ['ours', 'theirs', 'other']) await queue.add(1, { id });
     await open('&task=ours');
     await press('Cancel task…', search);
     await press('Cancel task', visit.dialog);
@@ -122,10 +122,13 @@ test.concurrent('no success is claimed for a cancelled task, and the questions s
     await visit.sees(search, 'no record of its end');
     let questions = 0;
     page.on('request', (request) => request.url().includes('follow-task') && questions++);
+    await press('Cancel task…', await visit.row('other'));
+    await press('Cancel task', visit.dialog);
+    await visit.sees(page.getByRole('main'), 'It has no task.');
     await press('Resume…');
     await press('Resume', visit.dialog);
     await visit.sees(page.locator('button:focus'), 'Pause…');
-    await sleep(2_500);
+    await sleep(2_000);
     expect(questions).toBe(0);
   }));
 

@@ -1,4 +1,4 @@
-/** The reads of one task. It counts their cost, and never lists a large directory whole. */
+/** The reads of one task. It counts their cost. */
 import { type Client, unless } from '@quorate/client/internal';
 import { isZooKeeperError, NO_ZXID, type Stat } from '@quorate/protocol';
 import type { Costed } from './throttled-cache.js';
@@ -13,7 +13,7 @@ export const LONG_LIST_MAX = 20_000;
 const NAMES_PER_REQUEST = 50;
 const BYTES_PER_REQUEST = 16_384;
 
-interface Names {
+export interface Names {
   readonly children: readonly string[];
   readonly hasMore?: boolean;
 }
@@ -105,16 +105,21 @@ export class Reader {
   }
 
   async #pagesUpTo(path: string, namesMax: number): Promise<Names> {
-    // A server begins its pages anew if the last child of one is deleted.
     const names = new Set<string>();
-    let [after, czxid, hasMore] = ['', NO_ZXID, true];
-    while (hasMore && names.size < namesMax) {
-      const childrenMax = Math.min(SHORT_LIST_MAX, namesMax - names.size);
+    for await (const { children, hasMore } of this.pages(path, SHORT_LIST_MAX)) {
+      for (const name of children) names.add(name);
+      if (names.size >= namesMax) return { children: [...names].slice(0, namesMax), hasMore: hasMore === true || names.size > namesMax };
+    }
+    return { children: [...names] };
+  }
+
+  /** Yields all pages. They begin anew if the last child of one is deleted, so names may repeat. */
+  async *pages(path: string, childrenMax: number): AsyncGenerator<Names> {
+    for (let after = '', czxid = NO_ZXID, hasMore = true; hasMore;) {
       const page = await this.client.childrenPage(path, { after, czxid, childrenMax }, this.options);
-      for (const name of page.children) names.add(name);
+      yield page;
       [after, czxid, hasMore] = [page.children.at(-1) ?? '', page.czxid, page.hasMore];
     }
-    return { children: [...names], hasMore };
   }
 
   hasPages(): Promise<boolean> {

@@ -203,7 +203,7 @@ test('wrong calls are answered with what would be right', async () => {
     ['znode?path=%2F%00', {}, 400, 'like /config'],
     ['znode?path=/none', {}, 404, '/none does not exist'],
     ['children?path=/&cursor=x', {}, 400, 'the previous page'],
-    ['children?path=/&page=0', {}, 400, 'from 1 on'],
+    ['children?path=/&page=0', {}, 400, 'from 1'],
     ['set', posting({ ...SET, mzxid: 5 }), 400, 'must be a zxid'],
     ['create', posting({ path: '/config', text: '' }), 409, 'exists already'],
     ['create', posting({ path: '/zookeeper/mine', text: '' }), 400, 'belongs to the servers'],

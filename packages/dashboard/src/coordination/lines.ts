@@ -2,10 +2,10 @@
 import { baseNameOf, formatSessionId, joinPath } from '@quorate/protocol';
 import { countHolders, isHash, speltName, storedName } from '@quorate/recipes/internal';
 import type { Contender, Line, LineDetail } from '../answers/coordination.js';
+import { PAGE_SIZE, pageOf } from '../paging.js';
 import type { Reader } from '../reader.js';
 import { textIn } from './fields.js';
 import { type LineMember, parseMember } from './names.js';
-import { PAGE_SIZE, pageOf } from './paging.js';
 
 /** The number of holders that a row describes, and of waiters. */
 const CONTENDERS_MAX = 5;

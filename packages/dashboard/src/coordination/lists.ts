@@ -2,12 +2,12 @@
 import type { Clock } from '@quorate/ports';
 import type { Coordination, LineDetail, List, Session, Topic } from '../answers/coordination.js';
 import { ApiError } from '../api-error.js';
+import { type ListQuery, matcherOf, pageOf } from '../paging.js';
 import type { Read } from '../reader.js';
 import { ThrottledCache, ThrottledMap } from '../throttled-cache.js';
 import { Catalog, KINDS, type Kind, topicOf } from './catalog.js';
 import { type Overview, readOverview } from './coordination.js';
 import { readLineDetail } from './lines.js';
-import { type ListQuery, matcherOf, pageOf } from './paging.js';
 import { commonGaps, type Places, sessionGaps } from './places.js';
 import { sessionsOf } from './sessions.js';
 import { TopicList } from './topic-list.js';

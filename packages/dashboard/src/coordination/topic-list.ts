@@ -5,10 +5,10 @@
 import { inBatches } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 import type { Line, List, Row } from '../answers/coordination.js';
+import { type ListQuery, matcherOf, PAGE_SIZE, pageOf } from '../paging.js';
 import type { Read, Reader } from '../reader.js';
 import { ThrottledMap } from '../throttled-cache.js';
 import type { Catalog, Contents, Entry } from './catalog.js';
-import { type ListQuery, matcherOf, PAGE_SIZE, pageOf } from './paging.js';
 import { commonGaps, type Places } from './places.js';
 import { byUrgency, READ_MAX, READERS } from './rows.js';
 

@@ -43,6 +43,12 @@ export function pathIn({ fields: { path } }: ApiCall): string {
   return path as string;
 }
 
+export function pageIn(call: ApiCall): number {
+  const page = optionalText(call, 'page') ?? '1';
+  if (!/^[1-9]\d{0,8}$/.test(page)) throw badRequest('page must be a whole number, from 1');
+  return Number(page);
+}
+
 export function wholeIn({ fields }: ApiCall, name: string): number {
   if (!Number.isSafeInteger(fields[name])) throw badRequest(`${name} must be a whole number`);
   return fields[name] as number;

@@ -3,7 +3,7 @@ import { type Coordination, type List, TOPICS } from '../answers/coordination.js
 import type { Health } from '../answers/health.js';
 import { badRequest } from '../api-error.js';
 import { orderJob } from '../coordination/orders.js';
-import { type ApiCall, noResult, optionalText, orderRoute, pathIn, type Route } from './api-call.js';
+import { type ApiCall, noResult, optionalText, orderRoute, pageIn, pathIn, type Route } from './api-call.js';
 import { queueChanges, queueReads } from './queue-routes.js';
 import { treeChanges, treeReads } from './tree-routes.js';
 
@@ -53,12 +53,6 @@ function list(call: ApiCall): Promise<List> {
 
 function ownSessions({ inspector, monitor }: ApiCall): string[] {
   return [...inspector().sessions, ...monitor.sessions];
-}
-
-function pageIn(call: ApiCall): number {
-  const page = optionalText(call, 'page') ?? '1';
-  if (!/^[1-9]\d{0,8}$/.test(page)) throw badRequest('page must be a whole number, from 1');
-  return Number(page);
 }
 
 function sessionIn({ fields: { id } }: ApiCall): bigint {

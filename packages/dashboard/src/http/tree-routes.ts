@@ -5,7 +5,7 @@ import { countNow, createChild, deleteSubtree, writeData } from '../tree/changes
 import { exportSubtree } from '../tree/export-subtree.js';
 import { importSubtree } from '../tree/import-subtree.js';
 import { bytesIn, readZnode, statOf } from '../tree/znodes.js';
-import { type ApiCall, flagIn, noResult, optionalText, pathIn, type Routes, wholeIn } from './api-call.js';
+import { type ApiCall, flagIn, noResult, optionalText, pageIn, pathIn, type Routes, wholeIn } from './api-call.js';
 
 /** The limits of an export and an import. They are held in the memory of the host. */
 const ZNODES_MAX = 100_000;
@@ -26,10 +26,9 @@ export const treeChanges: Routes = [
 ];
 
 function children(call: ApiCall): Promise<object> {
-  const [find, cursor, page = '1'] = ['find', 'cursor', 'page'].map((name) => optionalText(call, name));
-  if (!/^[1-9]\d{0,8}$/.test(page)) throw badRequest('page must be a whole number from 1 on');
+  const query = { find: optionalText(call, 'find'), cursor: optionalText(call, 'cursor'), page: pageIn(call) };
   const inspector = call.inspector();
-  return inspector.read((reader) => inspector.children.page(reader, pathIn(call), { find, cursor, page: Number(page) }));
+  return inspector.read((reader) => inspector.children.page(reader, pathIn(call), query));
 }
 
 async function exportRoute(call: ApiCall): Promise<object> {

@@ -1,12 +1,11 @@
 /** Lists and searches a directory in the order of its names, which no server knows. */
 import { inBatches } from '@quorate/client/internal';
-import { joinPath, NO_ZXID, type Stat } from '@quorate/protocol';
+import { joinPath, type Stat } from '@quorate/protocol';
 import type { Children } from '../answers/tree.js';
 import { ApiError, badRequest } from '../api-error.js';
-import { type Reader, SHORT_LIST_MAX } from '../reader.js';
+import { PAGE_SIZE } from '../paging.js';
+import { type Names, type Reader, SHORT_LIST_MAX } from '../reader.js';
 import { statOf } from './znodes.js';
-
-const PAGE_SIZE = 50;
 
 /** The number of names that are read and sorted in one turn. */
 const NAMES_PER_STEP = 10_000;
@@ -98,9 +97,9 @@ export class ChildLists {
 /** Reads all names, and keeps as many of the first selected ones as fit. */
 async function readList(reader: Reader, { path, after, part }: Selection, hasPages: boolean): Promise<List> {
   let list: List = { names: [], cutAt: undefined };
-  for await (const step of hasPages ? pagesOf(reader, path) : piecesOf(reader, path)) {
+  for await (const { children } of hasPages ? reader.pages(path, NAMES_PER_STEP) : piecesOf(reader, path)) {
     const { names, cutAt } = list;
-    const selected = step.filter((name) => name > after && (cutAt === undefined || name < cutAt) && name.toLowerCase().includes(part));
+    const selected = children.filter((name) => name > after && (cutAt === undefined || name < cutAt) && name.toLowerCase().includes(part));
     // The sort finds the sorted run, and only merges it.
     if (selected.length > 0) list = fitted(names.concat(selected).sort(), cutAt);
   }
@@ -111,7 +110,6 @@ function fitted(sorted: readonly string[], cutAt: string | undefined): List {
   const names: string[] = [];
   let bytes = 0;
   for (const name of sorted) {
-    // A server begins its pages anew if the last child of one is deleted.
     if (name === names.at(-1)) continue;
     bytes += NAME_BYTES + name.length;
     if (bytes > LIST_BYTES_MAX && names.length > 0) return { names, cutAt: name };
@@ -120,18 +118,10 @@ function fitted(sorted: readonly string[], cutAt: string | undefined): List {
   return { names, cutAt };
 }
 
-async function* pagesOf({ client, options }: Reader, path: string): AsyncGenerator<readonly string[]> {
-  for (let after = '', czxid = NO_ZXID, hasMore = true; hasMore;) {
-    const page = await client.childrenPage(path, { after, czxid, childrenMax: NAMES_PER_STEP }, options);
-    yield page.children;
-    [after, czxid, hasMore] = [page.children.at(-1) ?? '', page.czxid, page.hasMore];
-  }
-}
-
-async function* piecesOf({ client, options }: Reader, path: string): AsyncGenerator<readonly string[]> {
+async function* piecesOf({ client, options }: Reader, path: string): AsyncGenerator<Names> {
   const { children } = await client.getChildren(path, options);
   for (let from = 0; from < children.length; from += NAMES_PER_STEP) {
     if (from > 0) await new Promise<void>((resolve) => client.clock.defer(resolve));
-    yield children.slice(from, from + NAMES_PER_STEP);
+    yield { children: children.slice(from, from + NAMES_PER_STEP) };
   }
 }

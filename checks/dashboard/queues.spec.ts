@@ -8,9 +8,6 @@ import { ANYTHING } from './anything.ts';
 import { atDesk, type Desk } from './desk.ts';
 import { SILENT, test } from './fixtures.ts';
 
-/** The number of presses of Tab within which any control must be reached. */
-const TABS_MAX = 200;
-
 interface QueueDesk extends Desk {
   readonly queue: Queue<unknown>;
   /** Sets what the worker does from now on. At first it throws. */
@@ -38,14 +35,7 @@ function atQueue(browser: Browser, name: string, work: (desk: QueueDesk) => Prom
         return added.map(({ id }) => id);
       },
       open: (query = '') => page.goto(`${desk.url}#queues?path=/quorate/queues/mails${query}`),
-      async press(label, within = page.locator('body')) {
-        const button = await within.getByRole('button', { name: label, exact: true }).first().elementHandle();
-        for (let tabs = 0; !(await button?.evaluate((element) => element.matches(':focus'))); tabs++) {
-          expect(tabs).toBeLessThan(TABS_MAX);
-          await page.keyboard.press('Tab');
-        }
-        await page.keyboard.press('Enter');
-      },
+      press: (label, within) => desk.visit.key(label, within),
     });
   });
 }
@@ -156,19 +146,15 @@ test.concurrent('each task has a page, and its whole data', ({ browser }) =>
     expect(await orders(), 'an idle queue is not asked again').toBe(before);
   }));
 
-test.concurrent('an instance that cannot keep to what is shown is obeyed, after a warning', ({ browser }) =>
-  atQueue(browser, 'queue-unchecked', async ({ visit, queue, fail, open, press }) => {
+test.concurrent('an instance that cannot keep to what is shown is not asked to remove all', ({ browser }) =>
+  atQueue(browser, 'queue-unchecked', async ({ visit, fail, open }) => {
     await visit.page.route('**/api/queue?*', async (route) =>
       route.fulfill({ json: { ...(await (await route.fetch()).json()), mark: undefined } }),
     );
     await fail('a', 'b');
     await open();
     await visit.sees(visit.page.getByRole('heading'), 'Failed 2 tasks');
-    await press('Remove all…');
-    await visit.sees(visit.dialog, 'cannot keep to what is shown');
-    await fail('c');
-    await press('Remove all', visit.dialog);
-    await visit.sees(visit.page.locator('p:focus'), 'Removed 2 tasks.');
-    expect(await queue.list('failed')).toMatchObject([{ id: 'c' }]);
+    expect(await visit.page.getByRole('main').innerText()).toMatch(/2 tasks\s+To retry or remove all, upgrade the instance/);
+    expect(await visit.page.getByRole('button', { name: 'all…' }).count()).toBe(0);
     await visit.page.unrouteAll({ behavior: 'ignoreErrors' });
   }));

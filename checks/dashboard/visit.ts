@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';
 
-const TABS_MAX = 100;
+const TABS_MAX = 200;
 
 export class Visit {
   readonly page: Page;
@@ -33,7 +33,7 @@ export class Visit {
 
   /** Presses a button by the keyboard alone. */
   async key(name: string, within: Page | Locator = this.page): Promise<void> {
-    await this.tabTo(within.getByRole('button', { name, exact: true }));
+    await this.tabTo(within.getByRole('button', { name, exact: true }).first());
     await this.page.keyboard.press('Enter');
   }
 

@@ -11,8 +11,7 @@ const ORDER_TASKS_MAX = 1_000;
 
 const ROUTES = { Retried: 'retry-tasks', Removed: 'remove-tasks', Cancelled: 'cancel-task' } as const;
 
-const UNCHECKED =
-  ' The instance that answers for this queue has an earlier release, and cannot keep to what is shown: tasks that have failed or were added since may be changed instead.';
+const UNCHECKED = ' The instance that answers for this queue has an earlier release, and changes whichever task has this id by now.';
 
 type Verb = keyof typeof ROUTES;
 
@@ -43,11 +42,12 @@ export function AllActions({ page: { queue, onChanged }, state }: ActionsProps):
   let changed = 0;
   const act = async (verb: Verb): Promise<void> => {
     for (let step = ORDER_TASKS_MAX; step === ORDER_TASKS_MAX && changed < shown; changed += step)
-      step = await change(verb, { path, state, ...(mark ? { mark } : { count: Math.min(shown - changed, ORDER_TASKS_MAX) }) });
+      step = await change(verb, { path, state, mark });
     onChanged({ verb, changed, shown });
   };
   if (reporter === undefined) return null;
-  return <Mending what={counted(shown, `${state} task`)} suffix=" all" caution={!mark && UNCHECKED} act={act} />;
+  if (mark === undefined) return <small>To retry or remove all, upgrade the instance {reporter.instance}.</small>;
+  return <Mending what={counted(shown, `${state} task`)} suffix=" all" act={act} />;
 }
 
 export function TaskActions({
@@ -69,7 +69,7 @@ export function TaskActions({
 interface MendingProps {
   readonly what: string;
   readonly suffix: string;
-  readonly caution: string | false;
+  readonly caution?: string | false;
   readonly act: (verb: Verb) => Promise<unknown>;
 }
 

@@ -61,8 +61,8 @@ export async function checkOrders(visit: Visit, { hosts }: Shop, shoot: (name: s
   const { page, dialog } = visit;
   const main = page.getByRole('main');
   const order = async (verb: string, within: Locator): Promise<void> => {
-    await visit.press(`${verb}…`, within);
-    await visit.press(verb, dialog);
+    await visit.key(`${verb}…`, within);
+    await visit.key(verb, dialog);
     await dialog.waitFor({ state: 'detached' });
   };
   await using coordinator = await openCoordinator(hosts, { sessionTimeoutMs: 30_000 });
@@ -84,7 +84,7 @@ export async function checkOrders(visit: Visit, { hosts }: Shop, shoot: (name: s
   const { id } = await mails.add({ to: 'bob@example.com' });
   const search = page.getByRole('region', { name: 'Search' });
   await search.getByRole('textbox').fill(id);
-  await visit.press('Find', search);
+  await visit.key('Find', search);
   await visit.sees(search, /a waiting task/);
   await shoot('search');
   await order('Cancel task', search);
@@ -111,8 +111,8 @@ export async function checkEndSession(visit: Visit, { hosts, client }: Shop): Pr
   await victim.create('/stuck-worker', '', { mode: CreateMode.EPHEMERAL });
   await visit.goTo('/stuck-worker');
   await visit.page.getByRole('link', { name: formatSessionId(victim.sessionId) }).click();
-  await visit.press('End…', await visit.row('/stuck-worker'));
-  await visit.press('End session');
+  await visit.key('End…', await visit.row('/stuck-worker'));
+  await visit.key('End session');
   await visit.dialog.waitFor({ state: 'detached' });
   await until('the client learns that its session has ended', () => victim.state === 'EXPIRED');
   await client.sync();
@@ -123,9 +123,9 @@ export async function checkEndSession(visit: Visit, { hosts, client }: Shop): Pr
 export async function checkHandOver(visit: Visit, refusal?: string): Promise<void> {
   await visit.view('Health');
   const leader = /· (.+) leads/.exec(await (await visit.verdict(/ leads/)).innerText())?.[1];
-  await visit.press('Hand over…');
-  await visit.press('Hand over');
+  await visit.key('Hand over…');
+  await visit.key('Hand over');
   if (refusal === undefined) return void (await visit.verdict(new RegExp(`^1server.*· (?!${leader} ).+ leads`)));
   await visit.sees(visit.dialog.getByRole('alert'), refusal);
-  await visit.press('Close');
+  await visit.key('Close');
 }

@@ -114,7 +114,7 @@ async function checkUnlistedName(visit: Visit, client: Client, url: string): Pro
   await visit.goTo('/config/flags');
   await visit.sees(visit.region('Znode'), 'discount');
   await visit.press('Edit…');
-  await visit.dialog.getByLabel('New data').fill('changed');
+  await visit.dialog.getByLabel('New data').fill('"changed"');
   await visit.press('Save');
   await visit.sees(visit.dialog.getByRole('alert'), 'add that name to the option hosts');
   assert.equal(String((await client.getData('/config/flags')).data), FLAGS);

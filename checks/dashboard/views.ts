@@ -36,6 +36,7 @@ export async function checkViews(visit: Visit, { client, culprit }: Shop, shoot:
   await visit.view('Elections');
   await visit.row('mailer', 'shop-1', 'shop-2', 'shop-3');
   await visit.row('/legacy/scheduler', 'cron-1');
+  await shoot('elections');
   await visit.view('Jobs');
   await visit.row('nightly report', '0 3 1 1 *', 'Europe/Berlin', 'never', /in \d/);
   await visit.row('exchange rates', /on shop-\d/, 'failed', 'the bank answers <b>503</b>');
@@ -61,8 +62,9 @@ export async function checkViews(visit: Visit, { client, culprit }: Shop, shoot:
   await shoot('limiters');
   await visit.view('Partitions');
   await visit.row('orders', '6 partitions', /shop-\d.*shop-\d.*shop-\d/, 'none');
+  await shoot('partitions');
   await visit.view('Machines');
-  await visit.row('stock', 'version 1', /up to date.*up to date.*up to date/);
+  await visit.row('stock', 'version 1', /(shop-\d:\d+ up to date.*){3}/);
   assert.equal(await page.getByRole('row').count(), 2, 'a queue or a limiter is not listed as a machine');
   await shoot('machines');
 

@@ -81,7 +81,7 @@ function Machines({ rows }: { readonly rows: readonly Machine[] }): JSX.Element 
       <ul>
         {machine.replicas.map((replica) => (
           <li key={replica.path}>
-            <SessionLink id={replica.session}>{replica.name.replace(/-0x[\da-f]+-\w+$/, '')}</SessionLink> {progressOf(replica, machine)}{' '}
+            <SessionLink id={replica.session}>{replica.name.replace(/-0x[\da-f]+-[\w.]+$/, '')}</SessionLink> {progressOf(replica, machine)}{' '}
             <small>
               {replica.version !== undefined && `code of version ${replica.version}, `}reported <When atMs={replica.reportedAtMs} />
             </small>

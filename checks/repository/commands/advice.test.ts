@@ -248,13 +248,24 @@ test('backup refuses the directory of a static observer that has no snapshot', a
     observer: sid === 2,
   }));
   const running = await Promise.all(
-    servers.map(({ sid }) => startServer({ sid, servers, dataDir: trio.dataDir(sid), client: false, autocreate: true })),
+    servers.map(({ sid }) => startServer({ sid, servers, dataDir: trio.dataDir(sid), client: { port: 0 }, autocreate: true })),
   );
   await Promise.all(running.map((server) => server.ready()));
+  {
+    await using client = await connect(running[1]?.clientAddress as string);
+    await client.create('/kept');
+  }
   await Promise.all(running.map((server) => server.close()));
   expect(await run('backup', trio.dataDir(2), join(trio.root, 'of-observer'))).toEqual({
     code: 1,
     text: expect.stringContaining('has no data, or only a part'),
   });
   expect((await run('backup', trio.dataDir(1), join(trio.root, 'of-voter'))).code).toBe(0);
+  const exported = join(trio.root, 'exported');
+  expect((await run('export', '--data', trio.dataDir(2), exported)).code).toBe(0);
+  expect(await run('import', exported, '--data', trio.dataDir(3), '--name', 'shop')).toMatchObject({
+    code: 0,
+    text: expect.stringContaining('5 znodes'),
+  });
+  expect((await run('backup', trio.dataDir(3), join(trio.root, 'of-import'))).code).toBe(0);
 });

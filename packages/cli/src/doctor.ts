@@ -4,6 +4,7 @@ import type { Health } from '@quorate/dashboard/internal';
 import { type DirectoryPlace, examineDirectory, hasHost, type LiveExamination } from '@quorate/embedded/internal';
 import type { Examination, Finding, Verdict } from '@quorate/node';
 import { formatZxid, NO_ZXID, type Zxid } from '@quorate/protocol';
+import { shellWord } from '@quorate/system/internal';
 import { asideAdvice, fileAdvice, isUnusable } from './doctor-file.js';
 import { instanceAdvice, instanceLines } from './doctor-instance.js';
 import { lastResortLines } from './doctor-last-resort.js';
@@ -169,7 +170,7 @@ function adviceFor(examination: LiveExamination, { kind: placeKind, directory }:
   if (placeKind === 'aside') return asideAdvice(directory, examination);
   if (isInUse && verdict === 'OK') return 'Its files are intact, and its server runs.';
   if (instance !== undefined && failingTxn === undefined) return instanceAdvice(instance, verdict, state !== undefined);
-  if (kind !== 'quorate') return apacheAdvice(verdict, logs === undefined ? directory : `${directory} --logs ${logs}`);
+  if (kind !== 'quorate') return apacheAdvice(verdict, logs === undefined ? directory : `${directory} --logs ${shellWord(logs)}`);
   if (failingTxn !== undefined) return txnAdvice(failingTxn, directory);
   const advice = storeAdvice(directory, examination);
   const isAnonymous = state?.ensembleId === undefined && state?.lastZxid === NO_ZXID;

@@ -281,10 +281,30 @@ test.each<[string, string, Reading[], string, string[]]>([
   ['gets neither of two addresses', 'aaaab', [dead('b:5'), dead('b:6')], 'b', ['b:5', 'b:6']],
   ['keeps the address that it has in the connect string', 'vwxyz', [dead('old:5'), { ...dead('a:5'), sid: 5 }], 'a:5', ['old:5']],
 ])('a server that has never answered %s', (_, hosts, readings, name, strays) => {
-  const { servers, warnings } = withThreeUp(hosts, [1, 2, 3, 4], readings);
+  const { servers, warnings } = withThreeUp(
+    hosts,
+    [1, 2, 3, 4],
+    [{ ...serving(4, { voters: [1, 2, 3, 4, 5], synchronized: [] }), address: 'a:4' }, ...readings],
+  );
   expect(servers[4]).toMatchObject({ name, state: 'down' });
   const expected = [...strays.map((address) => `${address} does not answer: refused at ${address}.`), `${name} is down.`];
   expect(warnings.map(({ text }) => text)).toEqual(expected);
+});
+
+test.each([
+  ['runs unread', [dead('a:44')]],
+  [
+    'has another port in the configuration',
+    [
+      dead('a:44'),
+      { ...serving(4, { voters: [1, 2, 3, 4, 5], synchronized: [] }), address: 'a:4' },
+      { ...dead('a:5'), sid: 5, isLearned: true },
+    ],
+  ],
+])('a mistyped port names no server that is down, if a member %s', (_, readings) => {
+  const { servers, warnings } = withThreeUp('aaaaa', [1, 2, 3, 4], readings);
+  expect(servers[4]?.name).not.toBe('a:44');
+  expect(warnings.map(({ text }) => text)).toContain('a:44 does not answer: refused at a:44.');
 });
 
 test('two servers of one host that have never answered get one warning each, and both reasons', () => {

@@ -25,15 +25,16 @@ function candidatesFor({ sid, state, address }: Reading, readings: readonly Read
   if (sid !== undefined || address === undefined) return [];
   // The connect string may have another name for an address that the configuration has given.
   const isTaken = (member: number): boolean =>
-    readings.some((other) => other.sid === member && !(other.isLearned && other.state === state));
-  const free = [...report.voters, ...report.observers].filter(
-    (member) => !isTaken(member) && (state === 'looking' || !isConnected(member, report)),
-  );
+    readings.some(
+      (other) => other.sid === member && !(other.isLearned && other.state === state && portOf(other.address ?? '') === portOf(address)),
+    );
+  const free = [...report.voters, ...report.observers].filter((member) => !isTaken(member));
   const atHost = free.filter((member) => isAtHost(address, member, report));
-  if (atHost.length > 0) return atHost;
   // If the connect string names all others as the configuration does, this address is a stray one.
   const isStray = readings.every(({ sid, address = '' }) => sid === undefined || isAtHost(address, sid, report));
-  return state === 'unreachable' && isStray ? [] : free;
+  const possible = atHost.length > 0 ? atHost : state === 'unreachable' && isStray ? [] : free;
+  // The address may be a mistyped one of a member that runs.
+  return state === 'unreachable' && possible.some((member) => isConnected(member, report)) ? [] : possible;
 }
 
 function isConnected(sid: number, { synchronized, learners = [] }: ServerReport): boolean {
@@ -41,5 +42,9 @@ function isConnected(sid: number, { synchronized, learners = [] }: ServerReport)
 }
 
 function isAtHost(address: string, sid: number, { addresses }: ServerReport): boolean {
-  return hostPort(addresses?.[sid] ?? '', Number(address.split(':').at(-1))) === address;
+  return hostPort(addresses?.[sid] ?? '', portOf(address)) === address;
+}
+
+function portOf(address: string): number {
+  return Number(address.split(':').at(-1));
 }

@@ -33,7 +33,7 @@ treeTest('an edit does not overwrite the successor of its znode', async (desk) =
   await visit.sees(visit.dialog.getByRole('alert'), '/config was deleted and created again');
   await visit.key('Compare with version 0');
   await visit.key('Save');
-  await visit.sees(visit.dialog.getByRole('alert'), 'overwrites theirs');
+  await visit.sees(visit.dialog.getByRole('alert'), 'undoes their change of line 1');
   expect(await read(client, '/config')).toBe('theirs');
   await visit.key('Save anyway');
   await visit.sees(visit.region('Data'), 'mine');
@@ -47,7 +47,12 @@ treeTest('an edit of JSON keeps the field that another has changed, and asks bef
   await visit.sees(visit.region('Their change'), 'region');
   expect(await visit.region('Their change').locator('mark').allInnerTexts()).toEqual(['eu', 'us']);
   await shoot('merge');
+  const saving = Promise.withResolvers<void>();
+  await visit.page.route('**/api/set', (route) => saving.promise.then(() => route.continue()));
   await visit.key('Save');
+  await visit.sees(visit.dialog, 'Working…');
+  expect(await visit.dialog.locator('[inert] textarea').count(), 'nothing can be typed and lost now').toBe(1);
+  saving.resolve();
   await visit.sees(visit.region('Data'), '"limit": 20');
   expect(await read(client, '/config')).toBe('{"limit":20,"region":"us"}');
 
@@ -111,8 +116,9 @@ treeTest('an import writes only what its comparison has seen', async ({ client, 
   await visit.key('Import', visit.dialog);
   await visit.sees(visit.dialog.getByRole('alert'), 'nothing was imported');
   expect(await read(client, '/config')).toBe('theirs');
-  await visit.key('Compare');
+  await client.setData('/config', 'busy');
   await visit.key('Import', visit.dialog);
+  await visit.key('Import anyway');
   await visit.sees(visit.region('Data'), 'mine');
 });
 

@@ -1,7 +1,7 @@
 import type { Client } from 'quorate';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Reader } from '../src/reader.js';
-import { ChildLists, type ChildQuery, LIST_BYTES_MAX, LISTS_MAX } from '../src/tree/children.js';
+import { ChildLists, type ChildQuery, LIST_BYTES_MAX, LISTS_MAX, READ_MS_MAX } from '../src/tree/children.js';
 import { inVirtualTime } from './support/virtual.ts';
 
 /** Returns names in an order that is not theirs. */
@@ -90,3 +90,24 @@ test('a long list is read again only after a change and a rest, or after other l
     await pass(301);
     expect(await page({ find: 'late' })).toMatchObject({ listed: 1 });
   }));
+
+test.each([
+  [READ_MS_MAX - 100, 10_001],
+  [READ_MS_MAX + 100, 10_000],
+])('if a step takes %i ms, %i names are listed', (stepMs, listed) =>
+  inVirtualTime({ servers: 1 }, async ({ client, pass }) => {
+    await fill(client, shuffled(10_001));
+    const { page } = listsOf(client);
+    const read = client.childrenPage.bind(client);
+    vi.spyOn(client, 'childrenPage').mockImplementationOnce((...given) => pass(stepMs).then(() => read(...given)));
+    const first = await page();
+    expect([first.listed, first.isPartial]).toEqual([listed, listed < first.count || undefined]);
+    vi.spyOn(client, 'childrenPage').mockImplementationOnce((...given) => pass(stepMs).then(() => read(...given)));
+    const second = await page({ cursor: first.next as string }).then(
+      ({ children }) => children.length,
+      ({ code }) => code,
+    );
+    expect(second).toBe(first.isPartial ? 'UNAVAILABLE' : 50);
+    expect(await page()).toMatchObject({ listed: 10_001 });
+  }),
+);

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { editable, fromBase64, toBase64 } from '../browser/page/data-forms.js';
+import { editable, fromBase64, INDENTED_LENGTH_MAX, toBase64 } from '../browser/page/data-forms.js';
 import { asJson } from '../browser/page/json-text.js';
 
 test('JSON is indented as by JSON.stringify, but keeps what that would lose', async () => {
@@ -38,6 +38,8 @@ test('JSON of one line is edited with indentation, and saved as one line', () =>
   };
   expect(editable(Buffer.from('{"a":1}')).text).toBe('{\n  "a": 1\n}');
   expect(edited('{"a":"x y","b":1}\r\n', (shown) => shown.replace('1', () => '"$&"'))).toBe('{"a":"x y","b":"$&"}\r\n');
+  const linesAt = (length: number): number => editable(Buffer.from(`["${'x'.repeat(length - 4)}"]`)).text.split('\n').length;
+  expect([linesAt(INDENTED_LENGTH_MAX), linesAt(INDENTED_LENGTH_MAX + 1)]).toEqual([3, 1]);
   expect(edited('{"a": 1} ', (shown) => shown)).toBe('{"a": 1} ');
   expect(edited('{\n\t"a": 1\n}', (shown) => shown.replace('1', '2'))).toBe('{\n\t"a": 2\n}');
   expect(edited('{"a":1}', () => 'no  JSON')).toBe('no  JSON');

@@ -27,6 +27,32 @@ test('changes of different lines are both kept', async () => {
   await fc.assert(property, { numRuns: 500 });
 });
 
+test('a change stays in its record when the other moves, adds or deletes records, or it is a clash', async () => {
+  const record = fc.record({ on: fc.boolean(), weight: fc.nat(1) });
+  const property = fc.property(
+    fc.array(record, { minLength: 2, maxLength: 4 }),
+    fc.shuffledSubarray([0, 1, 2, 3, 4]),
+    fc.nat(1),
+    fc.nat(4),
+    (drawn, order, changed, flipped) => {
+      // A record that takes the place of the changed one looks like a new name for it.
+      fc.pre(order.includes(changed) || order.every((name) => name < drawn.length));
+      const textOf = (names: readonly number[], isChanged: boolean, isFlipped: boolean): string =>
+        names
+          .map((name) => {
+            const { on = true, weight = 1 } = drawn[name] ?? {};
+            return `[s${name}]\non=${on !== (isFlipped && name === flipped)}\nweight=${isChanged && name === changed ? 99 : weight}\n`;
+          })
+          .join('\n');
+      const names = [...drawn.keys()];
+      const [base, edited, moved] = [textOf(names, false, false), textOf(names, true, false), textOf(order, false, true)];
+      for (const { text, clashes } of [merge(base, edited, moved), merge(base, moved, edited)])
+        if (clashes.length === 0) expect(text).toBe(textOf(order, true, true));
+    },
+  );
+  await fc.assert(property, { numRuns: 3_000 });
+});
+
 test.each([
   [
     '{"a":1,"id":12345678901234567890,"b":1}\n',
@@ -37,17 +63,17 @@ test.each([
   ],
   ['{"a":{"b":1},"c":1}', '{"a":{"b":2},"c":1}', '{"a":{"b":3},"c":3}', '{"a":{"b":2},"c":3}', ['a.b']],
   ['{"a":{"b":1}}', '{"a":{"b":2}}', '{}', '{"a":{"b":2}}', ['a']],
-  ['[1,2]', '[3,2]', '[1,4]', '[3,4]', []],
-  ['[1,2]', '[3,2]', '[0,1,2]', '[3,2]', ['the data']],
   [
-    '[{"id":1,"on":1},{"id":2,"on":1}]',
-    '[{"id":1,"on":0},{"id":2,"on":1}]',
-    '[{"id":2,"on":1},{"id":1,"on":1}]',
-    '[{"id":1,"on":0},{"id":1,"on":1}]',
-    ['0'],
+    '{"args":["--min",1,"--max",1]}',
+    '{"args":["--min",1,"--max",5]}',
+    '{"args":["--max",1,"--min",1]}',
+    '{"args":["--min",1,"--max",5]}',
+    ['args'],
   ],
+  ['{"a":[1],"b":1}', '{"a":[1,2],"b":1}', '{"a":[1],"b":2}', '{"a":[1,2],"b":2}', []],
   ['{"a":1,"a":1}', '{"a":2,"a":1}', '{"a":1,"a":3}', '{"a":2,"a":1}', ['the data']],
   ['a\nb\nc\nd', 'a\nB\nc\nd', 'a\nß\nc\nD', 'a\nB\nc\nD', ['line 2']],
+  ['a\nb\nc', 'a\nb\nC', 'A\nB\nß', 'a\nb\nC', ['lines 1 to 3']],
   ['a\nb', 'a\nx\nb', 'a\ny\nb', 'a\nx\nb', ['line 2']],
   ['a\nb\nc', 'A\nb\nc', 'A\nb\nC', 'A\nb\nC', []],
 ])('%j becomes %j here, and %j there', (base, mine, theirs, text, clashes) => {

@@ -33,7 +33,7 @@ export function ChildList({ path, current, pzxid }: Props): JSX.Element {
     return { ...asked, ...(await get<Children>('children', { path, find, page })) };
   };
   const polled = usePoll(`${page} ${find}`, 1_000, read);
-  const { children = [], listed, isCut } = polled.data ?? {};
+  const { children = [], listed, isCut, isPartial } = polled.data ?? {};
   // The buttons stay while another page is read, so that they keep the focus.
   const known = useRef<Children | undefined>(undefined);
   known.current = polled.data ?? known.current;
@@ -54,7 +54,10 @@ export function ChildList({ path, current, pzxid }: Props): JSX.Element {
         <Pager pages={pages} />
       </div>
       <Trouble of={polled} />
-      {isCut && <p class="muted">The pages end after {listed?.toLocaleString()} names. A search covers all.</p>}
+      {isPartial && (
+        <p class="notice amber">Only the oldest children could be read and searched in time. Reach the others by their paths.</p>
+      )}
+      {isCut && !isPartial && <p class="muted">The pages end after {listed?.toLocaleString()} names. A search covers all.</p>}
       <ul class="children">
         {children.map(({ name, stat }) => (
           <li key={name} aria-current={joinPath(path, name) === current}>

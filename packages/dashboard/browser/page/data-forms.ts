@@ -33,6 +33,9 @@ export function asHex(bytes: Uint8Array, isAnnotated: boolean): string {
   return rows.join('\n');
 }
 
+/** The length of the longest JSON that is indented for an edit. A field of many lines is slow. */
+export const INDENTED_LENGTH_MAX = 200_000;
+
 /** The data of a znode in a text field. */
 export interface Editable {
   readonly text: string;
@@ -52,7 +55,7 @@ export function editable(bytes: Uint8Array): Editable {
   if (shown === undefined || shown.replaceAll('\n', end) !== text) return { text: asHex(bytes, false), isHex: true, toBytes: fromHex };
   const encode = (edited: string): Uint8Array => new TextEncoder().encode(edited.replaceAll('\n', end));
   const line = shown.trim();
-  const indented = line.includes('\n') ? undefined : asJson(line);
+  const indented = line.includes('\n') || line.length > INDENTED_LENGTH_MAX ? undefined : asJson(line);
   if (indented === undefined) return { text: shown, isHex: false, toBytes: encode };
   const inOneLine = (edited: string): string => shown.replace(line, () => (edited === indented ? line : compact(edited)));
   return { text: indented, isHex: false, toBytes: (edited) => encode(asJson(edited) === undefined ? edited : inOneLine(edited)) };

@@ -84,7 +84,7 @@ export function Dialog({ title, verb, act, doubt, hasDraft = false, children }: 
       <h2>
         <bdi>{title}</bdi>
       </h2>
-      {children}
+      <div inert={state === 'busy'}>{children}</div>
       <footer onClickCapture={dropSecondClick}>
         <button type="button" disabled={state === 'busy'} onClick={leave}>
           Close

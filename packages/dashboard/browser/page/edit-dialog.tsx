@@ -1,6 +1,6 @@
 /** The edit of a znode's data, which keeps what others change meanwhile. */
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import type { Znode, ZnodeStat } from '../../src/answers/tree.js';
 import { post } from './api.js';
 import { type Editable, editable, fromBase64, toBase64 } from './data-forms.js';
@@ -30,6 +30,7 @@ export function Edit({ znode, onChanged }: { readonly znode: Znode; readonly onC
   const [base, setBase] = useState(() => baseOf(znode));
   const [draft, setDraft] = useState<Content>(base);
   const [theirs, setTheirs] = useState<{ readonly before: Base; readonly clashes: readonly string[] } | undefined>(undefined);
+  const field = useRef<HTMLTextAreaElement>(null);
   const { text, isHex } = draft;
   const isChanged = comparable(draft) !== comparable(base);
   const compare = (): void => {
@@ -38,6 +39,8 @@ export function Edit({ znode, onChanged }: { readonly znode: Znode; readonly onC
     setTheirs({ before: base, clashes: [...new Set([...(theirs?.clashes ?? []), ...clashes])] });
     setDraft(merged);
     setBase(newer);
+    // The button goes.
+    field.current?.focus();
   };
   const save = async (): Promise<void> => {
     const data = text === '' && draft.isNull ? { isNull: true } : { base64: toBase64(draft.toBytes(text)) };
@@ -48,6 +51,7 @@ export function Edit({ znode, onChanged }: { readonly znode: Znode; readonly onC
   return (
     <Dialog title={`Edit ${path}`} verb={isChanged ? 'Save' : undefined} act={save} doubt={doubt} hasDraft={isChanged}>
       <textarea
+        ref={field}
         aria-label={isHex ? 'New data in hex' : 'New data'}
         rows={10}
         spellcheck={false}
@@ -117,7 +121,7 @@ function doubtOf(base: Content, draft: Content, clashes: readonly string[]): Que
   const fault = base.isHex || jsonFault(base.text) !== undefined ? undefined : jsonFault(draft.text);
   const places = clashes.slice(0, CLASHES_MAX).join(', ') + (clashes.length > CLASHES_MAX ? ' and more' : '');
   const doubts = [
-    places && `You have both changed ${places}, and your text overwrites theirs there.`,
+    places && `The two changes do not fit together, so your text undoes their change of ${places}.`,
     fault && `The znode holds JSON, and your text is no valid JSON: ${fault}.`,
   ].filter(Boolean);
   return doubts.length === 0 ? undefined : [doubts.join(' '), 'Save anyway'];

@@ -33,27 +33,27 @@ export function compact(json: string): string {
   return json.replace(new RegExp(`(${STRING})|\\s+`, 'g'), '$1');
 }
 
-/** A field or an element. `head` is the text before its value. */
-export interface Member {
+/** `head` is the text before the value: the key, with its blanks. */
+export interface Field {
   readonly head: string;
   readonly value: string;
 }
 
-/** Returns the members of an object or an array by key or index; undefined if a key is repeated. */
-export function membersOf(json: string): Map<string, Member> | undefined {
-  const members = new Map<string, Member>();
-  const member = new RegExp(`^(\\s*(?:(${STRING})\\s*:\\s*)?)(.*)$`, 's');
+/** Returns the fields of an object by their keys; undefined if a key is repeated. */
+export function fieldsOf(json: string): Map<string, Field> | undefined {
+  const fields = new Map<string, Field>();
+  const field = new RegExp(`^(\\s*(${STRING})\\s*:\\s*)(.*)$`, 's');
   let [depth, from] = [0, 1];
   for (const { 0: token, index } of json.matchAll(new RegExp(`${STRING}|[[\\]{},]`, 'g'))) {
-    if (depth === 1 && ',]}'.includes(token)) {
-      const [, head = '', quoted, value] = member.exec(json.slice(from, index).trimEnd()) ?? [];
-      const key = quoted === undefined ? String(members.size) : JSON.parse(quoted);
-      if (members.has(key)) return undefined;
-      if (value) members.set(key, { head, value });
+    if (depth === 1 && (token === ',' || token === '}')) {
+      const [, head = '', quoted = '""', value] = field.exec(json.slice(from, index).trimEnd()) ?? [];
+      const key: string = JSON.parse(quoted);
+      if (fields.has(key)) return undefined;
+      if (value !== undefined) fields.set(key, { head, value });
       from = index + 1;
     }
     if (token === '{' || token === '[') depth++;
     if (token === '}' || token === ']') depth--;
   }
-  return members;
+  return fields;
 }

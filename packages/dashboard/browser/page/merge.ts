@@ -1,10 +1,10 @@
 /** Merges an edit with the change of somebody else: JSON by fields, and other text by lines. */
 import { differences } from './differences.js';
-import { compact, DEPTH_MAX, jsonFault, membersOf } from './json-text.js';
+import { compact, DEPTH_MAX, fieldsOf, jsonFault } from './json-text.js';
 
 export interface Merged {
   readonly text: string;
-  /** The places that both have changed differently. There the text has the own change. */
+  /** The places at which the text undoes the other change, because both do not fit together. */
   readonly clashes: readonly string[];
 }
 
@@ -14,34 +14,33 @@ export const WHOLE = 'the data';
 export function merge(base: string, mine: string, theirs: string): Merged {
   if ([base, mine, theirs].some((text) => jsonFault(text) !== undefined)) return mergeLines(base, mine, theirs);
   const clashes: string[] = [];
-  const merged = mergeJson([base.trim(), mine.trim(), theirs.trim()], [], DEPTH_MAX, clashes);
+  const merged = mergeJson([base.trim(), mine.trim(), theirs.trim()], [], clashes);
   return { text: theirs.replace(theirs.trim(), () => merged as string), clashes };
 }
 
 /** A value as it was, as the edit has it, and as the other has it; undefined where it is absent. */
 type Versions = readonly (string | undefined)[];
 
-function mergeJson(versions: Versions, place: readonly string[], depthLeft: number, clashes: string[]): string | undefined {
+function mergeJson(versions: Versions, place: readonly string[], clashes: string[]): string | undefined {
   const [, mine, theirs] = versions;
   const [was, isMine, isTheirs] = versions.map((json) => json && compact(json));
   if (isMine === was || isMine === isTheirs) return theirs;
   if (isTheirs === was) return mine;
-  const isOfKind = (open: string): boolean => depthLeft > 0 && versions.every((json) => json?.startsWith(open));
-  const isArray = isOfKind('[');
-  const all = isArray || isOfKind('{') ? versions.map((json) => membersOf(json as string)) : [];
+  // The elements of an array may have moved, so that a change of one would go into another.
+  const hasFields = place.length < DEPTH_MAX && versions.every((json) => json?.startsWith('{'));
+  const all = hasFields ? versions.map((json) => fieldsOf(json as string)) : [];
   const [old, own, other] = all;
-  if (!old || !own || !other || (isArray && (own.size !== old.size || other.size !== old.size))) {
+  if (!old || !own || !other) {
     clashes.push(place.join('.') || WHOLE);
     return mine;
   }
-  const members = [...new Map([...other, ...own])].flatMap(([key, { head }]) => {
+  const fields = [...new Map([...other, ...own])].flatMap(([key, { head }]) => {
     const values = all.map((each) => each?.get(key)?.value);
-    // An element may have moved, so a field of it must not go into the one that has its place now.
-    const value = mergeJson(values, [...place, key], isArray ? 0 : depthLeft - 1, clashes);
+    const value = mergeJson(values, [...place, key], clashes);
     return value === undefined ? [] : [head + value];
   });
   const frame = mine as string;
-  return frame.charAt(0) + members.join() + frame.slice(frame.slice(0, -1).trimEnd().length);
+  return `{${fields.join()}${frame.slice(frame.slice(0, -1).trimEnd().length)}`;
 }
 
 /** Lines that replace those from `from` up to `to`. */
@@ -52,13 +51,15 @@ interface Hunk {
 }
 
 function mergeLines(base: string, mine: string, theirs: string): Merged {
-  const lines = base.split('\n');
-  const own = hunksOf(lines, mine.split('\n'));
+  const [lines, ownLines, otherLines] = [base.split('\n'), mine.split('\n'), theirs.split('\n')];
+  const [own, other] = [hunksOf(lines, ownLines), hunksOf(lines, otherLines)];
+  if (!arePlaced(own, lines, otherLines) || !arePlaced(other, lines, ownLines)) return { text: mine, clashes: [WHOLE] };
   const [hunks, clashes] = [[...own], [] as string[]];
-  for (const hunk of hunksOf(lines, theirs.split('\n'))) {
+  for (const hunk of other) {
     const rival = own.find((each) => collide(each, hunk));
     if (rival === undefined) hunks.push(hunk);
-    else if (JSON.stringify(rival) !== JSON.stringify(hunk)) clashes.push(`line ${hunk.from + 1}`);
+    else if (JSON.stringify(rival) !== JSON.stringify(hunk))
+      clashes.push(hunk.to > hunk.from + 1 ? `lines ${hunk.from + 1} to ${hunk.to}` : `line ${hunk.from + 1}`);
   }
   hunks.sort((a, b) => a.from - b.from);
   const merged = hunks.flatMap((hunk, index) => [...lines.slice(hunks[index - 1]?.to ?? 0, hunk.from), ...hunk.lines]);
@@ -72,6 +73,16 @@ function hunksOf(before: readonly string[], after: readonly string[]): Hunk[] {
     at = from + removed.length;
     return removed.length + added.length === 0 ? [] : [{ from, to: at, lines: added }];
   });
+}
+
+/**
+ * Returns true if each hunk has a line that neither text repeats. A difference may take a line for
+ * its twin in another record, such as a second `weight=1`, and would then change that record.
+ */
+function arePlaced(hunks: readonly Hunk[], base: readonly string[], other: readonly string[]): boolean {
+  const [inBase, inOther] = [Map.groupBy(base, String), Map.groupBy(other, String)];
+  const isUnique = (line: string): boolean => inBase.get(line)?.length === 1 && (inOther.get(line)?.length ?? 0) <= 1;
+  return hunks.every(({ from, to }) => (from === to ? base.slice(Math.max(0, from - 1), to + 1) : base.slice(from, to)).some(isUnique));
 }
 
 /** An insertion collides also with what it touches, since their order would be a guess. */

@@ -97,7 +97,9 @@ function NewChild({ znode }: Props): JSX.Element {
   );
 }
 
-const UNSEEN: Question = ['It has changed, so this deletes data that you have not seen.', 'Delete anyway'];
+function unseen(verb: string): Question {
+  return ['Znodes have changed here, so this can destroy data that you have not seen.', `${verb} anyway`];
+}
 
 function Delete({ znode: { path, stat } }: Props): JSX.Element {
   const [count, setCount] = useState<Count | Error | undefined>(undefined);
@@ -116,7 +118,7 @@ function Delete({ znode: { path, stat } }: Props): JSX.Element {
   };
   const amount = znodes === undefined ? undefined : counted(znodes, 'znode');
   return (
-    <Dialog title={`Delete ${path}`} verb={amount && `Delete ${amount}`} act={remove} doubt={wasRefused ? UNSEEN : undefined}>
+    <Dialog title={`Delete ${path}`} verb={amount && `Delete ${amount}`} act={remove} doubt={wasRefused ? unseen('Delete') : undefined}>
       <p>{count instanceof Error ? sentence(count) : amount ? `This deletes ${amount} for good.` : 'Counting…'}</p>
       <div class="actions">
         <Export path={path} label="Export first" />
@@ -131,22 +133,36 @@ function Import({ znode, onChanged }: Props): JSX.Element {
   const [compared, setCompared] = useState<
     (Imported & { readonly path: string; readonly file: File; readonly subtree: unknown }) | undefined
   >(undefined);
+  // A subtree whose data changes all the time could otherwise never be overwritten.
+  const [wasRefused, setRefused] = useState(false);
   const isCompared = compared?.path === path && compared.file === file;
+  const compare = async (chosen: File, isAfterRefusal: boolean): Promise<void> => {
+    const subtree = parseExport(new Uint8Array(await chosen.arrayBuffer()), 'the file');
+    setCompared({ ...(await post<Imported>('import', { path, subtree, dryRun: true })), path, file: chosen, subtree });
+    setRefused(isAfterRefusal);
+  };
   const act = async (): Promise<unknown> => {
     if (file === undefined) throw new Error('choose a file');
-    if (!isCompared) {
-      const subtree = parseExport(new Uint8Array(await file.arrayBuffer()), 'the file');
-      setCompared({ ...(await post<Imported>('import', { path, subtree, dryRun: true })), path, file, subtree });
-      return false;
-    }
+    if (!isCompared) return compare(file, false).then(() => false);
     const { subtree, plan, changed } = compared;
-    await post('import', { path, subtree, plan, overwrite: changed > 0 }).finally(() => setCompared(undefined));
+    await post('import', { path, subtree, ...(wasRefused ? { overwrite: true } : { plan, overwrite: changed > 0 }) }).catch(
+      async (error: CallError) => {
+        setCompared(undefined);
+        if (error.status === 409) await compare(file, true);
+        throw error;
+      },
+    );
     location.hash = linkTo('tree', { path });
     onChanged();
     return true;
   };
   return (
-    <Dialog title="Import a subtree" verb={isCompared ? 'Import' : 'Compare'} act={act}>
+    <Dialog
+      title="Import a subtree"
+      verb={isCompared ? 'Import' : 'Compare'}
+      act={act}
+      doubt={isCompared && wasRefused ? unseen('Import') : undefined}
+    >
       <label>
         File of an export{' '}
         <input type="file" accept=".json,application/json" onChange={({ currentTarget }) => setFile(currentTarget.files?.[0])} />

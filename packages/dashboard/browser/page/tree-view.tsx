@@ -52,7 +52,7 @@ function Address({ path, directory }: { readonly path: string; readonly director
   useLayoutEffect(() => {
     // The link that led here is gone, and the keyboard would have to begin at the top again.
     if (document.activeElement === document.body) heading.current?.focus();
-  }, [directory]);
+  }, [path, directory]);
   const go = (event: Event): void => {
     event.preventDefault();
     location.hash = linkTo('tree', { path: `/${typed.split('/').filter(Boolean).join('/')}` });

@@ -47,6 +47,8 @@ export interface Children {
   readonly pages: number;
   /** True if the list has no room for further names. Only `next` or a search leads to them. */
   readonly isCut: boolean;
+  /** True if only the oldest children could be read and searched in time. */
+  readonly isPartial?: true | undefined;
   /** The names, with null for the Stat of a child that is gone or may not be read. */
   readonly children: readonly { readonly name: string; readonly stat: ZnodeStat | null }[];
   /** The cursor of the next page; null on the last. */

@@ -1,6 +1,6 @@
 /** Lists and searches a directory in the order of its names, which no server knows. */
 import { inBatches } from '@quorate/client/internal';
-import { joinPath, type Stat } from '@quorate/protocol';
+import { joinPath, type Stat, type Zxid } from '@quorate/protocol';
 import type { Children } from '../answers/tree.js';
 import { ApiError, badRequest } from '../api-error.js';
 import { PAGE_SIZE } from '../paging.js';
@@ -19,6 +19,9 @@ export const LISTS_MAX = 3;
 
 /** The time for which a long list is used although its directory has changed, for each child. */
 const REUSE_MS_PER_CHILD = 0.1;
+
+/** The time after which a list is shown as far as it was read. */
+export const READ_MS_MAX = 5_000;
 
 /** The name after which a list begins, and the name after which a page of that list does. */
 const CURSOR = /^([^/]*)\/([^/]*)$/;
@@ -42,11 +45,20 @@ interface List {
   readonly names: readonly string[];
   /** The first name that did not fit. */
   readonly cutAt: string | undefined;
+  /** True if the time was over before all names were read. */
+  readonly isPartial?: true;
+}
+
+interface Kept {
+  /** That of the directory before the read; undefined if the list is partial. */
+  pzxid: Zxid | undefined;
+  readonly atMs: number;
+  readonly list: Promise<List>;
 }
 
 export class ChildLists {
   /** The long lists by their selections, the most recently used last. */
-  readonly #kept = new Map<string, { readonly pzxid: Stat['pzxid']; readonly atMs: number; readonly list: Promise<List> }>();
+  readonly #kept = new Map<string, Kept>();
   /** The end of the last long read. They take turns, so their memory does not add up. */
   #reading: Promise<unknown> = Promise.resolve();
 
@@ -56,9 +68,12 @@ export class ChildLists {
     const stat = await reader.client.exists(path, reader.options);
     if (stat === undefined) throw new ApiError('NOT_FOUND', `${path} does not exist`);
     const selection = { path, after, part: find.toLowerCase() };
-    const { names, cutAt } = await (stat.numChildren > SHORT_LIST_MAX
+    const { names, cutAt, isPartial } = await (stat.numChildren > SHORT_LIST_MAX
       ? this.#longList(reader, selection, stat)
-      : readList(reader, selection, await reader.isSureOfPages()));
+      : readList(reader, selection, await reader.isSureOfPages(), Infinity));
+    // A caller who follows the cursor would take a part for the whole.
+    if (isPartial && cursor !== '/')
+      throw new ApiError('UNAVAILABLE', `the names in ${path} cannot be read within ${READ_MS_MAX} ms: list them by quorate shell`);
     const first = names.findIndex((name) => name > previous);
     const from = (first === -1 ? names.length : first) + (page - 1) * PAGE_SIZE;
     const children = await inBatches(names.slice(from, from + PAGE_SIZE), async (name) => {
@@ -68,7 +83,7 @@ export class ChildLists {
     const last = children.at(-1)?.name ?? names.at(-1);
     const isCut = cutAt !== undefined;
     const next = from + PAGE_SIZE < names.length ? `${after}/${last}` : isCut ? `${last}/${last}` : null;
-    return { count: stat.numChildren, listed: names.length, pages: Math.ceil(names.length / PAGE_SIZE), isCut, children, next };
+    return { count: stat.numChildren, listed: names.length, pages: Math.ceil(names.length / PAGE_SIZE), isCut, isPartial, children, next };
   }
 
   forget(): void {
@@ -80,12 +95,13 @@ export class ChildLists {
     const atMs = reader.client.clock.now();
     let kept = this.#kept.get(key);
     if (kept === undefined || (kept.pzxid !== pzxid && atMs - kept.atMs >= REUSE_MS_PER_CHILD * numChildren)) {
-      const list = this.#reading.then(async () => readList(reader, selection, await reader.hasPages()));
+      const list = this.#reading.then(async () => readList(reader, selection, await reader.hasPages(), atMs + READ_MS_MAX));
+      const fresh: Kept = { pzxid, atMs, list };
       this.#reading = list.then(
-        () => {},
+        ({ isPartial }) => isPartial && (fresh.pzxid = undefined),
         () => this.#kept.delete(key),
       );
-      kept = { pzxid, atMs, list };
+      kept = fresh;
     }
     this.#kept.delete(key);
     this.#kept.set(key, kept);
@@ -95,13 +111,14 @@ export class ChildLists {
 }
 
 /** Reads all names, and keeps as many of the first selected ones as fit. */
-async function readList(reader: Reader, { path, after, part }: Selection, hasPages: boolean): Promise<List> {
+async function readList(reader: Reader, { path, after, part }: Selection, hasPages: boolean, endAtMs: number): Promise<List> {
   let list: List = { names: [], cutAt: undefined };
-  for await (const { children } of hasPages ? reader.pages(path, NAMES_PER_STEP) : piecesOf(reader, path)) {
+  for await (const { children, hasMore } of hasPages ? reader.pages(path, NAMES_PER_STEP) : piecesOf(reader, path)) {
     const { names, cutAt } = list;
     const selected = children.filter((name) => name > after && (cutAt === undefined || name < cutAt) && name.toLowerCase().includes(part));
     // The sort finds the sorted run, and only merges it.
     if (selected.length > 0) list = fitted(names.concat(selected).sort(), cutAt);
+    if (hasMore && reader.client.clock.now() > endAtMs) return { ...list, isPartial: true };
   }
   return list;
 }

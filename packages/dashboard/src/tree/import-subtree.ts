@@ -48,7 +48,7 @@ export async function importSubtree(client: Client, top: string, subtree: unknow
   const plan = hash.digest('base64url');
   if (dryRun) return { ...counts, plan };
   if ((options.plan ?? plan) !== plan)
-    throw new ApiError('CONFLICT', `znodes at or below ${top} have changed since the comparison: nothing was imported. Compare again`);
+    throw new ApiError('CONFLICT', `znodes at or below ${top} have changed since the comparison: nothing was imported`);
   const [first] = changes.keys();
   if (first !== undefined && !overwrite)
     throw new ApiError(

@@ -96,6 +96,24 @@ test.concurrent('a found task is followed to its end, at a slow pace', ({ browse
     await shoot('succeeded');
   }));
 
+test.concurrent('a found task that somebody else retries is followed, although as many have failed as before', ({ browser }) =>
+  atQueue(browser, 'queue-swap', async ({ visit, queue, client, works, fail, open }) => {
+    const search = visit.region('Search');
+    const orders = async () => (await client.exists('/quorate/queues/mails/orders'))?.cversion;
+    await fail('found');
+    await open('&task=found');
+    await visit.sees(visit.page.getByRole('heading'), 'Failed 1 task');
+    await visit.sees(search, 'a failed task');
+    await sleep(2_500);
+    const before = await orders();
+    await sleep(2_500);
+    expect(await orders(), 'an idle queue is not asked again').toBe(before);
+    let runs = 0;
+    works(() => runs++ > 0 && Promise.reject(new Error('no ink')));
+    await Promise.all([queue.retry('found'), fail('other')]);
+    await expect.poll(() => search.innerText(), { timeout: 20_000 }).toContain('has succeeded');
+  }));
+
 test.concurrent('no success is claimed for a cancelled task, and the questions stop', ({ browser }) =>
   atQueue(browser, 'queue-cancel', async ({ visit, queue, open, press }) => {
     const { page } = visit;

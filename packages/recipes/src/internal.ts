@@ -35,7 +35,9 @@ export {
 export { decodeMemberRecord, decodeOwnerRecord, MEMBERS, PARTITIONS } from './formats/partition-records.js';
 export {
   DATA_LENGTH_MAX,
+  isNewestFirst,
   KEY_LENGTH_MAX,
+  LISTED_TASKS_MAX,
   ORDER_STAGES,
   ORDER_TASKS_MAX,
   STRICT_ORDER_FORMAT,

@@ -14,6 +14,7 @@ import {
 import { CREATOR_ALL_ACL, CreateMode, Permission, Queue as RecipeQueue } from 'quorate';
 import { describe, expect, test, vi } from 'vitest';
 import { z } from 'zod';
+import { stampOf } from '../src/coordinator/queues/queue-summary.js';
 import { NOTHING, openQueue } from './support/queues.js';
 import { World } from './support/world.js';
 
@@ -137,6 +138,17 @@ describe('summaries', () => {
     expect(tasks.failed.map(({ id }) => id)).toEqual(Array.from({ length: tasks.failed.length }, (_, at) => `t${29 - at}`));
     expect([tasks.failed.length > 5, tasks.waiting[0]?.id]).toEqual([true, `${wide}0`]);
     expect((await world.settled(world.operator.exists(`${PATH}/summary/waiting`)))?.dataLength).toBeLessThan(33_000);
+  });
+
+  test('the data of a task is hashed once, and again after it has changed', () => {
+    const charCodeAt = vi.fn(() => 1);
+    const data = { length: 1, charCodeAt } as unknown as string;
+    const task = { sequence: 1, data, ordinal: 1, atMs: 0, previous: null, next: null, extras: null };
+    const stamp = () => stampOf({ task, state: 'waiting' });
+    const first = stamp();
+    expect([stamp(), charCodeAt.mock.calls.length]).toEqual([first, 1]);
+    task.data = '2';
+    expect(stamp()).not.toBe(first);
   });
 
   test('another instance takes over, and the last one leaves true figures', async () => {
@@ -340,6 +352,7 @@ describe('a change keeps to what was shown', () => {
     await world.settled(queue.pause());
     expect(await dashboard.call(route, { state, mark })).toEqual({ changed: 2 });
     expect((await world.settled(queue.list(state))).map(({ id }) => id)).toEqual(['b', 'a', 'e']);
+    expect((await world.settled(queue.list('waiting'))).map(({ id }) => id)).toEqual(route === 'retry-tasks' ? ['c', 'd'] : []);
   });
 
   test('more than 1,000 tasks are retried once each, although they fail again', async () => {
@@ -361,6 +374,33 @@ describe('a change keeps to what was shown', () => {
     await world.pass(10_000);
     expect(await dashboard.refusal('remove-tasks', { state: 'failed', mark })).toMatchObject({ code: 'CONFLICT' });
     expect(await dashboard.call('remove-tasks', { state: 'failed', mark: (await dashboard.queue()).mark })).toEqual({ changed: 1 });
+  });
+
+  test('a mark is worth nothing under another reporter, because the store may have been restored', async () => {
+    const { world, member, dashboard } = await withFailed(3);
+    const { mark } = await dashboard.queue();
+    await world.settled(member.coordinator.close());
+    await openQueue(world);
+    await world.pass(2_000);
+    const refused = await world.settled(dashboard.send('remove-tasks', { state: 'failed', mark }).catch((error) => error));
+    expect(refused).toMatchObject({ code: 'CONFLICT', message: expect.stringContaining('look at it again') });
+    expect(await dashboard.call('remove-tasks', { state: 'failed', mark: (await dashboard.queue()).mark })).toEqual({ changed: 3 });
+  });
+
+  test('a stamp meets no task of a queue that was deleted and filled alike', async () => {
+    const { world, queue, dashboard } = await withFailed(0);
+    const fill = async () => {
+      await world.settled(queue.delete());
+      const worker = queue.work(failing, { attempts: 1 });
+      await world.pass(10_000);
+      await world.settled(queue.add('x', { id: 't0' }));
+      await world.pass(2_000);
+      await world.settled(worker.stop());
+      return (await dashboard.task('t0')).stamp;
+    };
+    const changed = [];
+    for (const stamp of [await fill(), await fill()]) changed.push(await dashboard.call('remove-tasks', { id: 't0', stamp }));
+    expect(changed).toEqual([{ changed: 0 }, { changed: 1 }]);
   });
 
   test('a task that has failed anew, or whose id has another task, is left alone', async () => {
@@ -391,9 +431,10 @@ describe('a change keeps to what was shown', () => {
 
   test('only an order that an earlier release would misread has a format that it refuses', async () => {
     const { world, member, dashboard } = await withFailed(1);
-    const [{ mark }, { stamp }] = [await dashboard.queue(), await dashboard.task('t0')];
+    const { stamp } = await dashboard.task('t0');
     await world.settled(member.coordinator.close());
     await world.settled(world.operator.create(`${PATH}/reporter`, '', { mode: CreateMode.EPHEMERAL }));
+    const { mark } = await dashboard.queue();
     for (const [format, route, fields] of [
       [1, 'remove-tasks', { id: 't0' }],
       [1, 'remove-tasks', { state: 'failed', count: 1 }],
@@ -414,8 +455,8 @@ describe('a change keeps to what was shown', () => {
     const { dashboard } = await withFailed(1);
     for (const [route, fields] of [
       ['remove-tasks', { state: 'failed', mark: '' }],
-      ['remove-tasks', { state: 'failed', mark: '1_1', count: 1 }],
-      ['remove-tasks', { id: 't0', mark: '1_1' }],
+      ['remove-tasks', { state: 'failed', mark: '1_1_1', count: 1 }],
+      ['remove-tasks', { id: 't0', mark: '1_1_1' }],
       ['remove-tasks', { id: 't0', stamp: null }],
       ['tasks', { state: 'gone' }],
       ['tasks', { state: 'failed', offset: '-1' }],

@@ -1,4 +1,5 @@
 /** The page of one queue. */
+import { isNewestFirst, LISTED_TASKS_MAX } from '@quorate/recipes/internal';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Task, TaskQueueDetail, TaskState } from '../../src/answers/queues.js';
@@ -12,12 +13,6 @@ import { useAnswer } from './task-answers.js';
 import { Search } from './task-search.js';
 import { TaskTable } from './task-table.js';
 import { counted, size } from './words.js';
-
-/** The number of tasks in one answer of the route `tasks`. */
-const PAGE_TASKS = 20;
-
-/** The number of tasks beyond which each state is listed from its oldest. */
-const NEWEST_FIRST_MAX = 10_000;
 
 const HEADINGS: Readonly<Record<TaskState, string>> = {
   failed: 'Failed',
@@ -112,13 +107,12 @@ function Report({ outcome }: { readonly outcome: Outcome }): JSX.Element {
 function Tasks({ page, state }: { readonly page: QueuePage; readonly state: TaskState }): JSX.Element {
   const { path, counts, tasks } = page.queue;
   const [first, count, number] = [tasks[state], counts[state], usePage(state)];
-  const offset = first.length + (number - 2) * PAGE_TASKS;
-  const later = useAnswer<{ tasks: readonly Task[] }>(page, number > 1 ? String(number) : undefined, {
-    ask: () => get('tasks', { path, state, offset: String(offset) }),
-  });
+  const offset = first.length + (number - 2) * LISTED_TASKS_MAX;
+  const later = useAnswer<{ tasks: readonly Task[] }>(page, number > 1 ? String(number) : undefined, () =>
+    get('tasks', { path, state, offset: String(offset) }),
+  );
   const rows = number > 1 ? later.data?.tasks : first;
-  const pages = 1 + Math.ceil(Math.max(0, count - first.length) / PAGE_TASKS);
-  const isNewestFirst = state !== 'waiting' && state !== 'running' && count <= NEWEST_FIRST_MAX;
+  const pages = 1 + Math.ceil(Math.max(0, count - first.length) / LISTED_TASKS_MAX);
   return (
     <>
       <div class="bar">
@@ -126,7 +120,7 @@ function Tasks({ page, state }: { readonly page: QueuePage; readonly state: Task
           {HEADINGS[state]}{' '}
           <small>
             {counted(count, 'task')}
-            {pages > 1 && `, the ${isNewestFirst ? 'newest' : 'oldest'} first`}
+            {pages > 1 && `, the ${isNewestFirst(state, count) ? 'newest' : 'oldest'} first`}
           </small>
         </h3>
         <Pager parameter={state} pages={pages} />

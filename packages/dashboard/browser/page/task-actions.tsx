@@ -1,13 +1,11 @@
 /** The buttons that change tasks. Each changes only what the page showed when it was pressed. */
+import { ORDER_TASKS_MAX } from '@quorate/recipes/internal';
 import type { JSX } from 'preact';
 import type { Task, TaskQueueDetail, TaskState } from '../../src/answers/queues.js';
 import { post } from './api.js';
 import { Order } from './dialogs.js';
 import { isStuck } from './queue-views.js';
 import { counted } from './words.js';
-
-/** The number of tasks that one call of the API changes. */
-const ORDER_TASKS_MAX = 1_000;
 
 const ROUTES = { Retried: 'retry-tasks', Removed: 'remove-tasks', Cancelled: 'cancel-task' } as const;
 

@@ -1,7 +1,7 @@
 /** Finds a task by its id, and follows it to its end. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { FollowedTask, FoundTask, TaskQueueDetail } from '../../src/answers/queues.js';
+import type { FollowedTask, FoundTask } from '../../src/answers/queues.js';
 import { amendAddress, useAddress } from './address.js';
 import { get } from './api.js';
 import { Trouble } from './parts.js';
@@ -60,7 +60,7 @@ function Found({ page, id }: { readonly page: QueuePage; readonly id: string }):
     const answer = await get<FollowedTask>('follow-task', { path: page.queue.path, id, stamp: last?.task?.stamp });
     return follow(last, answer, isDrop ? outcome : last?.drop);
   };
-  const polled = useAnswer(page, id, { ask, signOf });
+  const polled = useAnswer(page, id, ask);
   const { data: followed } = polled;
   const task = followed?.task;
   return (
@@ -81,11 +81,6 @@ function Found({ page, id }: { readonly page: QueuePage; readonly id: string }):
       )}
     </>
   );
-}
-
-/** A failed task stays as it is while its number does. One that has left is not asked for again. */
-function signOf({ counts, reportedAtMs }: TaskQueueDetail, { task }: Followed): unknown {
-  return task && (isStuck(task.state) ? counts[task.state] : reportedAtMs);
 }
 
 function follow(last: Followed | undefined, { task, end }: FollowedTask, drop: Outcome | undefined): Followed {

@@ -47,7 +47,7 @@ export interface TaskQueue extends Summarized {
 }
 
 export interface TaskQueueDetail extends TaskQueue {
-  /** A name for the tasks that `counts` has counted. Absent if the reporter cannot check it. */
+  /** A name for the tasks that `counts` has counted. Absent if no reporter can check it. */
   readonly mark?: string | undefined;
   /** The first tasks in each state. The route `tasks` has the others. */
   readonly tasks: Readonly<Record<TaskState, readonly Task[]>>;

@@ -11,7 +11,8 @@ import { instanceIn, listIn, numberIn, STACK_LENGTH_MAX, textIn, timeIn } from '
 interface Summary {
   readonly head: Summarized;
   readonly fields: Fields;
-  readonly czxid: Stat['czxid'];
+  /** The znode `reporter`. */
+  readonly owner: Stat | undefined;
 }
 
 export async function readTaskQueue(reader: Reader, path: string): Promise<TaskQueue | undefined> {
@@ -45,8 +46,16 @@ export async function readTaskQueueDetail(reader: Reader, path: string): Promise
   const [found, lists] = await Promise.all([readSummary(reader, path), Promise.all(TASK_STATES.map(readTasks))]);
   if (found === undefined) return undefined;
   const through = numberIn(found.fields.through);
-  // A queue that is deleted and opened again counts from the beginning, in a new znode.
-  return { ...queueOf(found), mark: through === undefined ? undefined : `${found.czxid}_${through}`, tasks: byState(lists) };
+  const mark = through === undefined ? undefined : found.owner && markOf(found.owner, through);
+  return { ...queueOf(found), mark, tasks: byState(lists) };
+}
+
+/**
+ * Returns a name for the tasks up to an ordinal, which holds only under one reporter. A queue that
+ * is deleted or restored gives its ordinals again, and restored servers may do so with a zxid.
+ */
+export function markOf({ czxid, ctime }: Stat, through: number): string {
+  return `${through}_${czxid}_${ctime}`;
 }
 
 export async function readLimiter(reader: Reader, path: string): Promise<Limiter | undefined> {
@@ -75,7 +84,7 @@ async function readSummary(reader: Reader, path: string): Promise<Summary | unde
   const { bytes, bytesMax }: Fields = Object(known(stored).memory);
   const memory = numberIn(bytesMax) === undefined ? undefined : { bytes: countIn(bytes), bytesMax: countIn(bytesMax) };
   const head = { name: textIn(stored.name) ?? path, path, isReadable, reportedAtMs: summary.stat.mtime, reporter, memory };
-  return { head, fields: known(stored), czxid: summary.stat.czxid };
+  return { head, fields: known(stored), owner: owner?.stat };
 }
 
 /** Returns no fields of another format, in which they may have other meanings. */

@@ -74,7 +74,7 @@ function tasksIn(call: ApiCall): ChosenTasks {
   if (id !== undefined || (state !== 'failed' && state !== 'rejected'))
     throw badRequest('the body must have the "id" of a task, or else a "count" or a "mark", and the "state" failed or rejected');
   if (mark !== undefined) {
-    if (typeof mark === 'string' && /^\d{1,20}_\d{1,15}$/.test(mark) && call.fields.count === undefined) return { state, mark };
+    if (typeof mark === 'string' && /^\d{1,15}(?:_\d{1,20}){2}$/.test(mark) && call.fields.count === undefined) return { state, mark };
     throw badRequest('mark must be the one that the route "queue" has given, and takes the place of "count"');
   }
   const count = wholeIn(call, 'count');

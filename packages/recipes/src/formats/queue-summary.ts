@@ -12,6 +12,12 @@ export const ORDER_STAGES = { waiting: 0, taken: 1, answered: 2 } as const;
 /** The number of tasks that one order changes. */
 export const ORDER_TASKS_MAX = 1_000;
 
+/** The number of tasks that one order lists. */
+export const LISTED_TASKS_MAX = 20;
+
+/** The number of tasks up to which a state can be listed from its newest. */
+const NEWEST_FIRST_MAX = 10_000;
+
 /** The length of the longest key, and of the longest id of a task. */
 export const KEY_LENGTH_MAX = 1_000;
 
@@ -28,3 +34,11 @@ export type TaskState = (typeof TASK_STATES)[number];
 
 /** The number of tasks in each state. */
 export type TaskCounts = Readonly<Record<TaskState, number>>;
+
+/**
+ * Returns true if a state is listed from its newest task. A long one never is, because a `Map`
+ * cannot be read backwards.
+ */
+export function isNewestFirst(state: TaskState, count: number): boolean {
+  return state !== 'waiting' && state !== 'running' && count <= NEWEST_FIRST_MAX;
+}

@@ -2,10 +2,10 @@
 import { pause } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 import { checkOneOf, checkString, checkWhole } from '@quorate/protocol/internal';
-import { type Fields, ORDER_TASKS_MAX, TASK_STATES, type TaskState } from '@quorate/recipes/internal';
+import { type Fields, LISTED_TASKS_MAX, ORDER_TASKS_MAX, TASK_STATES, type TaskState } from '@quorate/recipes/internal';
 import type { OpenReplica } from '../reopening-replica.js';
 import type { ExecuteOrder, OrderAnswer } from '../summaries/orders.js';
-import { LIST_MAX, SCAN_MAX } from '../summaries/summary.js';
+import { SCAN_MAX } from '../summaries/summary.js';
 import { take } from '../take.js';
 import { find, idOf } from './machine/ids.js';
 import type { QueueCommands, Sweep } from './machine/queue-machine.js';
@@ -35,15 +35,15 @@ async function findOne(opened: Opened, { id, seen, isWhole }: Fields): Promise<O
   checkString('the id of a task', id);
   await opened.replica.ready(SUBMIT_OPTIONS);
   const found = find(opened.state, id as string);
-  if (found === undefined) return { changed: 0, end: endOf(opened.state, id as string, String(seen)) };
+  if (found === undefined) return { changed: 0, end: endOf(opened.state, id as string, seen) };
   const { task, state } = found;
   const [view] = viewsOf(opened.state, state, [task]);
   return { changed: 0, task: { ...view, ...task.extras?.failure, state, ...(isWhole === true && { data: task.data }) } };
 }
 
 /** Returns how a task has left the queue, if a waiter or a used id tells. */
-function endOf({ waiters, usedIds }: QueueState, id: string, stamp: string): OrderAnswer['end'] {
-  const result = waiters.get(waiterOf(stamp));
+function endOf({ waiters, usedIds }: QueueState, id: string, stamp: unknown): OrderAnswer['end'] {
+  const result = typeof stamp === 'string' ? waiters.get(waiterOf(stamp)) : undefined;
   const type = typeof result === 'object' ? result.type : undefined;
   if (type === 'dropped') return 'dropped';
   return type === 'returned' || type === 'invalid' || usedIds.has(id) ? 'succeeded' : undefined;
@@ -63,7 +63,7 @@ async function list(opened: Opened, order: Fields, clock: Clock): Promise<object
   const page: StoredTask[] = [];
   let passed = 0;
   for (const task of newestFirst(queue, state) ?? queue[state].values()) {
-    if (passed++ >= offset && page.push(task) === LIST_MAX) break;
+    if (passed++ >= offset && page.push(task) === LISTED_TASKS_MAX) break;
     if (passed <= offset && passed % SCAN_MAX === 0) await pause(clock, 0);
   }
   return viewsOf(queue, state, page);
@@ -94,6 +94,7 @@ async function changeMany({ replica, state: queue }: Opened, { command, state, c
   checkOneOf('the state', state as string, ['failed', 'rejected']);
   if (through !== undefined) {
     checkWhole('the ordinal', through as number, 0);
+    // The frozen type lacks a retry of rejected tasks. The command treats each as `retry` does.
     const sweep = { action: command, of: state } as Sweep;
     return (await replica.submit('sweep', { ...sweep, through: through as number }, SUBMIT_OPTIONS)).count;
   }

@@ -3,7 +3,7 @@ import { type Blueprint, type Client, unless, unlessAborted } from '@quorate/cli
 import type { Clock, Timer } from '@quorate/ports';
 import { formatSessionId, isZooKeeperError } from '@quorate/protocol';
 import { LEADER_PATH, SESSIONS_PATH, type SessionsReport, STATUS_PATH, sessionPassword } from '@quorate/server/internal';
-import type { Coordination, JobDetail } from './answers/coordination.js';
+import type { JobDetail } from './answers/coordination.js';
 import type { Warning } from './answers/health.js';
 import { ApiError } from './api-error.js';
 import { readJobDetail } from './coordination/jobs.js';
@@ -75,10 +75,6 @@ export class Inspector {
   /** The ids of its own sessions. */
   get sessions(): string[] {
     return [this.#session.id ?? [], this.#outer.id ?? []].flat();
-  }
-
-  coordination(): Promise<Coordination> {
-    return this.lists.coordination();
   }
 
   async job(path: string): Promise<JobDetail> {

@@ -36,7 +36,7 @@ test('the recipes are found and shown in their own words', () =>
     await client.create('/shop/items/shoe', '', { parents: true });
     await client.create('/old/lock-0000000001', 'no ephemeral', { parents: true });
     await pass(100);
-    const { locks, elections, queues, sessions, gaps } = await inspector.coordination();
+    const { locks, elections, queues, sessions, gaps } = await inspector.lists.coordination();
     expect(locks).toMatchObject([{ name: '/a/b/doc', holderCount: 2, waiterCount: 8 }]);
     expect(instancesOf(locks[0]?.holders)).toEqual(['reader 1', 'reader 2']);
     expect(instancesOf(locks[0]?.waiters)).toEqual(['writer', '1', '2', '3', '4']);
@@ -63,7 +63,7 @@ test('a group of partitions shows its owners and what has none, and is not among
     const many = Array.from({ length: 257 }, (_, index) => String(index));
     await join('users', many, { port: 80 });
     await pass(500);
-    const { partitions, locks, sessions } = await inspector.coordination();
+    const { partitions, locks, sessions } = await inspector.lists.coordination();
     const owners = [
       { instance: 'http://a', partitions: ['eu'] },
       { instance: 'b:7', partitions: ['us'] },
@@ -84,10 +84,10 @@ test('each replica of a machine reports its progress, and an idle one writes not
     await openMachine(await ensemble.connect(), '/count', second, { label: 'young' });
     await pass(5_000);
     for (let count = 0; count < 3; count++) await old.submit('add', undefined);
-    const [busy] = (await inspector.coordination()).machines;
+    const [busy] = (await inspector.lists.coordination()).machines;
     expect(busy?.replicas.map(({ entries = 0 }) => busy.entries - entries)).toEqual([3, 3]);
     await pass(10_000);
-    const [machine] = (await inspector.coordination()).machines;
+    const [machine] = (await inspector.lists.coordination()).machines;
     const caughtUp = { segment: 0, entries: machine?.entries };
     expect(machine).toMatchObject({
       version: 1,
@@ -101,11 +101,11 @@ test('each replica of a machine reports its progress, and an idle one writes not
     expect(ensemble.reportingServer?.lastZxid).toBe(zxid);
     await old.close();
     await pass(10_000);
-    expect((await inspector.coordination()).machines).toMatchObject([{ version: 2, replicas: [{ version: 2 }] }]);
+    expect((await inspector.lists.coordination()).machines).toMatchObject([{ version: 2, replicas: [{ version: 2 }] }]);
     // The fourth replica reports only that it keeps up.
     for (let count = 0; count < 3; count++) await openMachine(await ensemble.connect(), '/count', second, { label: 'zealous' });
     await pass(10_000);
-    const [crowded] = (await inspector.coordination()).machines;
+    const [crowded] = (await inspector.lists.coordination()).machines;
     expect(crowded?.replicas.map(({ entries }) => entries)).toEqual(Array(4).fill(crowded?.entries));
   }));
 
@@ -116,10 +116,10 @@ test('the ACLs and the chroot of the client bound everything', () =>
     await new Lock(owner, '/app/secret-name/lock', { acl: CREATOR_ALL_ACL, data: 'secret-holder' }).acquire();
     await owner.create('/elsewhere', '', { mode: CreateMode.EPHEMERAL });
     await owner.setACL('/app', [...CREATOR_ALL_ACL, { perms: 0, id: { scheme: 'world', id: 'anyone' } }]);
-    const blind = await inspector.coordination();
+    const blind = await inspector.lists.coordination();
     expect(JSON.stringify(blind)).not.toContain('secret');
     expect(blind.gaps).toEqual([{ text: expect.stringContaining('ACLs hide') }]);
-    const sighted = await new Inspector(() => ({ ...owner.blueprint, chroot: '/app' })).coordination();
+    const sighted = await new Inspector(() => ({ ...owner.blueprint, chroot: '/app' })).lists.coordination();
     expect(sighted.locks).toMatchObject([{ path: '/secret-name/lock', holders: [{ instance: 'secret-holder' }] }]);
     expect(JSON.stringify(sighted)).not.toMatch(/elsewhere|canary|\/app/);
   }));
@@ -137,12 +137,13 @@ test('whatever the size of the tree and the number of pages, the servers get few
     const renewalsPerSecond = (received() - atRest) / 10;
     const [before, watches] = [received(), ensemble.reportingServer?.watchCount];
     const seconds = 300;
-    for (let second = 0; second < seconds; second++) await Promise.all([pass(1_000), inspector.coordination(), inspector.coordination()]);
+    for (let second = 0; second < seconds; second++)
+      await Promise.all([pass(1_000), inspector.lists.coordination(), inspector.lists.coordination()]);
     // About 18 of them find out at which of the 300 locks somebody waits.
     expect((received() - before) / seconds - renewalsPerSecond).toBeLessThan(75);
     expect(ensemble.reportingServer?.watchCount).toBe(watches);
     // The sessions lead to locks that the search does not reach.
-    const { locks, gaps } = await inspector.coordination();
+    const { locks, gaps } = await inspector.lists.coordination();
     expect(locks).toHaveLength(200);
     expect(gaps).toMatchObject([{ topic: 'locks' }, { text: expect.stringContaining('The tree is large') }]);
   }));
@@ -165,10 +166,10 @@ test('a session is ended, and the leadership handed over, from any server', () =
 test('if no server serves, the failure has the last answer', () =>
   inVirtualTime({ servers: 1 }, async ({ ensemble, client, inspector, pass }) => {
     await new Lock(client, '/lock').acquire();
-    const lastKnown = await inspector.coordination();
+    const lastKnown = await inspector.lists.coordination();
     ensemble.crash();
     await pass(60_000);
-    await expect(inspector.coordination()).rejects.toMatchObject({ code: 'UNAVAILABLE', lastKnown });
+    await expect(inspector.lists.coordination()).rejects.toMatchObject({ code: 'UNAVAILABLE', lastKnown });
   }));
 
 test('a lone server refuses a hand-over', () =>

@@ -115,14 +115,17 @@ test('real znodes in the place of the virtual ones are neither believed nor dele
     for (const name of ['status', 'history', 'sessions', 'leader'])
       await client.create(`/zookeeper/quorate/${name}`, '{}', { parents: true });
     expect(await monitor.health()).toMatchObject({ mayFail: 0, leader: 1 });
-    expect([await monitor.history(), await inspector.coordination()]).toMatchObject([{ servers: [{ samples: [] }] }, { sessions: [] }]);
+    expect([await monitor.history(), await inspector.lists.coordination()]).toMatchObject([
+      { servers: [{ samples: [] }] },
+      { sessions: [] },
+    ]);
     await expect(inspector.handOver()).rejects.toThrow('is in the way');
   }));
 
 test('the sessions of a dashboard end when nobody looks', () =>
   inVirtualTime({ servers: 3 }, async ({ ensemble, monitor, inspector, pass }) => {
     const count = (): number => [...(ensemble.reportingServer?.sessions ?? [])].length;
-    await Promise.all([monitor.health(), inspector.coordination()]);
+    await Promise.all([monitor.health(), inspector.lists.coordination()]);
     expect(count()).toBe(5);
     await pass(31_000);
     expect(count()).toBe(1);

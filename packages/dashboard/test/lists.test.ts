@@ -1,7 +1,8 @@
-import { type Client, CreateMode, formatSessionId, LeaderLatch, Lock } from 'quorate';
+import { type Client, CreateMode, formatSessionId, LeaderLatch, Lock, Permission } from 'quorate';
 import { expect, test } from 'vitest';
 import type { Line, LineDetail, List, Rows, Topic } from '../src/answers/coordination.js';
 import { NEIGHBORS_MIN } from '../src/coordination/catalog.js';
+import { READERS } from '../src/coordination/rows.js';
 import type { ApiCall } from '../src/http/api-call.js';
 import { reads } from '../src/http/routes.js';
 import type { Inspector } from '../src/inspector.js';
@@ -72,7 +73,7 @@ test.each(['/quorate/locks', '/recipes'])('of many locks in %s, those with waite
     expect(await paths('n7.')).toEqual([early]);
     expect(await paths('the waiter')).toEqual([late]);
     expect(await paths(formatSessionId(other.sessionId))).toEqual([late]);
-    const { locks, gaps } = await inspector.coordination();
+    const { locks, gaps } = await inspector.lists.coordination();
     expect([locks.length, locks[0]?.path]).toEqual([200, late]);
     expect(gaps).toContainEqual({ topic: 'locks', text: expect.stringContaining('Only the first 200') });
   }),
@@ -198,13 +199,98 @@ test('jobs and sessions stay fresh while many locks are watched, and a session n
     expect(await session({ sessionId } as Client)).toEqual([]);
   }));
 
-test('the load of a list does not grow with its visitors, whatever they look at', () =>
+test.each([
+  [1, 60],
+  [4, 100],
+])('with many visitors of %i pages, a list causes fewer than %i requests a second', (pages, loadMax) =>
   inVirtualTime({ servers: 1 }, async (scene) => {
     await foundCoordinator(scene.client);
     const paths = range(200).map((index) => `/quorate/values/${index}`);
     await createAll(scene.client, paths, '1');
-    const visit = (index: number) => list(scene.inspector, 'values', { page: 1 + (index % 4) });
-    expect(await loadOf(scene, () => Promise.all(range(12).map(visit)))).toBeLessThan(60);
+    const visit = (index: number) => list(scene.inspector, 'values', { page: 1 + (index % pages) });
+    expect(await loadOf(scene, () => Promise.all(range(12).map(visit)))).toBeLessThan(loadMax);
+  }),
+);
+
+test('a row and a line are read anew after five seconds, whatever else was looked at', () =>
+  inVirtualTime({ servers: 1 }, async ({ client, inspector, pass }) => {
+    await foundCoordinator(client);
+    await hold(client, '/quorate/locks', 500);
+    const path = '/quorate/locks/n0.';
+    const waiters = async () => [
+      (await list(inspector, 'locks', { find: 'n0.' })).rows[0]?.waiterCount,
+      (await inspector.lists.line(path, 1)).waiterCount,
+    ];
+    await waiters();
+    for (const index of range(10)) await list(inspector, 'locks', { page: index + 1 });
+    for (const index of range(100)) await inspector.lists.line(`/quorate/locks/n${index}.`, 1);
+    await enter(client, [path]);
+    await pass(4_500);
+    expect(await waiters()).toEqual([0, 0]);
+    await pass(500);
+    expect(await waiters()).toEqual([1, 1]);
+  }));
+
+test('new locks all the time hide a waiter neither from the list nor from a search', () =>
+  inVirtualTime({ servers: 1 }, async ({ client, inspector, pass }) => {
+    await foundCoordinator(client);
+    await hold(client, '/quorate/locks', 30);
+    let second = 0;
+    const after = async (seconds: number, fields: object) => {
+      let found = await list(inspector, 'locks', fields);
+      for (const end = second + seconds; second < end; second++) {
+        const lines = range(30).map((index) => `/quorate/locks/short${second}-${index}`);
+        await createAll(client, lines);
+        await enter(client, lines);
+        await pass(1_000);
+        found = await list(inspector, 'locks', fields);
+        for (const line of lines) await client.deleteSubtree(line);
+      }
+      return found.rows.filter(({ waiterCount }) => waiterCount > 0).length;
+    };
+    await after(1, {});
+    await enter(client, ['/quorate/locks/n0.']);
+    expect(await after(5, {})).toBe(1);
+    await after(1, { find: 'the waiter' });
+    await enter(client, ['/quorate/locks/n1.'], 'the waiter');
+    expect([await after(15, { find: 'the waiter' }), await after(6, { find: 'the waiter' })]).toEqual([0, 1]);
+  }));
+
+test.each([
+  ['hidden', 300],
+  ['hidden', 2],
+  ['open', 300],
+])('the lists say whether an ACL hides a lock: one is %s among %i', (kind, count) =>
+  inVirtualTime({ servers: 1 }, async ({ client, inspector }) => {
+    await foundCoordinator(client);
+    await hold(client, '/quorate/locks', count);
+    const perms = Permission.ALL & ~(kind === 'hidden' ? Permission.READ : 0);
+    await client.setACL('/quorate/locks/n1.', [{ perms, id: { scheme: 'world', id: 'anyone' } }]);
+    const answers = [await list(inspector, 'locks'), await inspector.lists.coordination()];
+    expect(answers.map((answer) => textOf(answer).includes('ACL'))).toEqual([kind === 'hidden', kind === 'hidden']);
+  }),
+);
+
+test('a new election beside many locks is no lock, and a new lock is one', () =>
+  inVirtualTime({ servers: 1 }, async ({ client, inspector, pass }) => {
+    // The server names only the first 20 ephemerals of a session.
+    await hold(client, '/app', 20);
+    await createAll(client, ['/plain', ...range(200).map((index) => `/plain/${index}`)]);
+    await list(inspector, 'locks');
+    await createAll(client, ['/app/vote', '/app/further']);
+    await enter(client, ['/app/vote'], '', 'latch-');
+    await enter(client, ['/app/further']);
+    await pass(5_000);
+    for (const rows of [(await list(inspector, 'locks')).rows, (await inspector.lists.coordination()).locks])
+      expect(namesOf(rows).filter((name) => !name.startsWith('/app/n'))).toEqual(['/app/further']);
+  }));
+
+test('a directory that is too long to be listed is a lock only if that is no guess', () =>
+  inVirtualTime({ servers: 1 }, async ({ client }) => {
+    await createAll(client, ['/long', ...range(2_001).map((index) => `/long/${index}`)]);
+    const reader = new Reader(client, new AbortController().signal, async () => false);
+    const read = (isGuessed: boolean) => READERS.locks(reader, { kind: 'locks', path: '/long', name: 'long', isGuessed });
+    expect([await read(true), await read(false)]).toMatchObject([undefined, { waiterCount: 2_001 }]);
   }));
 
 test('a small service is read anew at each look, for few requests', () =>
@@ -212,7 +298,7 @@ test('a small service is read anew at each look, for few requests', () =>
     const { client, inspector, pass } = scene;
     await foundCoordinator(client);
     await hold(client, '/quorate/locks', 3);
-    const [page, script] = [await loadOf(scene, () => list(inspector, 'locks')), await loadOf(scene, () => inspector.coordination())];
+    const [page, script] = [await loadOf(scene, () => list(inspector, 'locks')), await loadOf(scene, () => inspector.lists.coordination())];
     expect(Math.max(page, script)).toBeLessThan(30);
     await list(inspector, 'locks');
     await enter(client, ['/quorate/locks/n2.']);

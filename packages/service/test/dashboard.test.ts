@@ -31,7 +31,7 @@ test('locks and leaders have their names, their instances and their ages', async
   }
   for (const { coordinator } of [two, one]) coordinator.lead('mailer', never);
   await world.pass(1_000);
-  const { locks, elections, sessions } = await world.settled(partsOf(one.coordinator).inspector.coordination());
+  const { locks, elections, sessions } = await world.settled(partsOf(one.coordinator).inspector.lists.coordination());
   expect(locks.map(({ name }) => name)).toEqual(names);
   expect(locks[0]).toMatchObject({ holders: [{ instance, isShared: false }], waiters: [{ instance }], holderCount: 1, waiterCount: 1 });
   expect(Math.round((world.nowMs - (locks[0]?.holders[0]?.sinceAtMs ?? 0)) / 1_000)).toBe(7);
@@ -56,12 +56,15 @@ test('a coordinator at the default root is found in a crowded tree, and after th
   const { operator } = world;
   await world.settled(Promise.all(Array.from({ length: 2_100 }, (_, index) => operator.create(`/a${index}`))));
   const inspector = openDashboard({ blueprint: () => operator.blueprint }, {}).inspectorFor(undefined as never);
-  expect(await world.settled(inspector.coordination())).toMatchObject({ jobs: [] });
+  expect(await world.settled(inspector.lists.coordination())).toMatchObject({ jobs: [] });
   const { coordinator } = await world.join();
   coordinator.job('report', new Date(world.nowMs + 500), () => Promise.reject(new Error('no paper')));
   await world.settled(coordinator.queue('mails').then((queue) => queue.add('to ann')));
   await world.pass(10_000);
-  expect(await world.settled(inspector.coordination())).toMatchObject({ jobs: [{ name: 'report' }], taskQueues: [{ name: 'mails' }] });
+  expect(await world.settled(inspector.lists.coordination())).toMatchObject({
+    jobs: [{ name: 'report' }],
+    taskQueues: [{ name: 'mails' }],
+  });
   expect(await world.settled(inspector.warnings())).toMatchObject([{ text: expect.stringContaining('report') }]);
 });
 
@@ -69,7 +72,7 @@ test('a job has its schedule, its last and next run, and is overdue if nobody sc
   const world = await World.start();
   const [{ coordinator }, doomed] = [await world.join(), await world.join()];
   const { inspector } = partsOf(coordinator);
-  const look = async (ms: number) => world.pass(ms).then(async () => (await world.settled(inspector.coordination())).jobs[0]);
+  const look = async (ms: number) => world.pass(ms).then(async () => (await world.settled(inspector.lists.coordination())).jobs[0]);
   const first = coordinator.job('report', '0 5 * * *', () => {}, { timeZone: '+09:00' });
   expect(await look(1_000)).toMatchObject({
     name: 'report',
@@ -96,7 +99,7 @@ test('a value has its JSON unless it is large, and one that was never set is lef
   ] as const)
     await world.settled(coordinator.value(name, z.string(), { initial }));
   await world.settled(world.operator.create('/quorate/values/unset'));
-  expect((await world.settled(partsOf(coordinator).inspector.coordination())).values).toMatchObject([
+  expect((await world.settled(partsOf(coordinator).inspector.lists.coordination())).values).toMatchObject([
     { name: 'a/b', text: '"on"', version: 1 },
     { name: 'large', text: undefined, bytes: 20_002 },
   ]);
@@ -122,7 +125,7 @@ test('an instance of a service sees the addresses and disks of all, and hands ov
   const { leader, servers } = await monitor.health();
   expect(servers.map(({ address }) => address).sort()).toEqual(members.toSorted());
   expect(servers.map(({ disk }) => (disk?.total ?? 0) > 0)).toEqual([true, true, true]);
-  expect((await inspector.coordination()).gaps).toEqual([]);
+  expect((await inspector.lists.coordination()).gaps).toEqual([]);
   await inspector.handOver();
   await expect.poll(async () => (await monitor.health()).leader ?? leader, { timeout: 60_000 }).not.toBe(leader);
 });

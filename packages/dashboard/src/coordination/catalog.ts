@@ -30,6 +30,8 @@ export interface Entry {
   readonly name: string;
   /** True for a job of which a run is requested. */
   readonly isRequested?: boolean;
+  /** True for a directory that only its neighbors suggest to be a line of this kind. */
+  readonly isGuessed?: boolean;
   /** The state of a line at the last census. */
   readonly standing?: Standing | undefined;
 }
@@ -59,10 +61,11 @@ export class Catalog {
     const { kind } = this;
     const { entries, gaps } = await findEntries(reader, places, kind);
     if (kind !== 'locks' && kind !== 'leaders') return { entries: entries.toSorted(byPath), gaps };
-    const named = await this.#withNames(reader.fork(), entries);
+    const named = await this.#withNames(reader, entries);
     if (named.length <= shownMax) return { entries: named, gaps };
     const paths = named.map(({ path }) => path);
-    const standings = await this.#census.get('', () => reader.fork().costOf((own) => takeCensus(own, paths)));
+    const { standings, wasRefused } = await this.#census.get('', () => reader.fork().costOf((own) => takeCensus(own, paths)));
+    reader.wasRefused ||= wasRefused;
     const everyMs = (1_000 * standings.size) / CENSUS_REQUESTS_PER_SECOND;
     const text = `It takes about ${Math.ceil(everyMs / 1_000)} s until a row is in its place. The filter finds a name sooner.`;
     return { entries: inOrder(named, standings), gaps: everyMs > CENSUS_MS_FRESH ? [...gaps, { topic: topicOf(kind), text }] : gaps };
@@ -75,8 +78,10 @@ export class Catalog {
   /** Reads each hashed name only once, so these reads need no rate. */
   async #withNames(reader: Reader, entries: readonly Entry[]): Promise<Entry[]> {
     const paths = entries.map(({ path }) => path).filter((path) => isHash(baseNameOf(path)));
-    const read = async (path: string) => [path, this.#hashed.get(path) ?? (await readLineName(reader, path))] as const;
+    const unrated = reader.fork();
+    const read = async (path: string) => [path, this.#hashed.get(path) ?? (await readLineName(unrated, path))] as const;
     this.#hashed = new Map(await inBatches(paths, read, CENSUS_BATCH_SIZE));
+    reader.wasRefused ||= unrated.wasRefused;
     return entries.map((entry) => ({ ...entry, name: this.#hashed.get(entry.path) ?? entry.name }));
   }
 }
@@ -103,14 +108,14 @@ async function findEntries(reader: Reader, places: Places, kind: Kind): Promise<
       entries.set(path, { kind, path, name: speltName(name), isRequested: requested.has(name) });
     }
   }
-  const add = (path: string): unknown => entries.set(path, { kind, path, name: path });
+  const add = (path: string, isGuessed: boolean): unknown => entries.set(path, { kind, path, name: path, isGuessed });
   const recipes = recipesOf(places, kind);
   if (kind === 'locks' || kind === 'leaders') {
     const others = new Set(recipesOf(places, kind === 'locks' ? 'leaders' : 'locks'));
     for (const folder of crowdedFolders(recipes))
-      for (const name of await list(folder)) if (!others.has(joinPath(folder, name))) add(joinPath(folder, name));
+      for (const name of await list(folder)) if (!others.has(joinPath(folder, name))) add(joinPath(folder, name), true);
   }
-  for (const path of recipes) add(path);
+  for (const path of recipes) add(path, false);
   return { entries: [...entries.values()], gaps };
 }
 
@@ -138,7 +143,7 @@ function crowdedFolders(lines: readonly string[]): string[] {
 }
 
 /** Returns the entries in the order of a census, and then those that are newer than it. */
-function inOrder(entries: readonly Entry[], standings: Census): Entry[] {
+function inOrder(entries: readonly Entry[], standings: Census['standings']): Entry[] {
   const left = new Map(entries.map((entry) => [entry.path, entry]));
   const ordered: Entry[] = [];
   for (const [path, standing] of standings) {

@@ -16,13 +16,16 @@ export interface Standing {
   readonly holdersBelow: number;
 }
 
-/** The lines by their paths: those with waiters first, and then the oldest. */
-export type Census = ReadonlyMap<string, Standing>;
+export interface Census {
+  /** The lines by their paths: those with waiters first, and then the oldest. */
+  readonly standings: ReadonlyMap<string, Standing>;
+  readonly wasRefused: boolean;
+}
 
 export async function takeCensus(reader: Reader, paths: readonly string[]): Promise<Census> {
   const found = await inBatches(paths, async (path) => [path, await readStanding(reader, path)] as const, CENSUS_BATCH_SIZE);
   found.sort(([, a], [, b]) => Number(b.hasWaiters) - Number(a.hasWaiters) || a.createdAtMs - b.createdAtMs);
-  return new Map(found);
+  return { standings: new Map(found), wasRefused: reader.wasRefused };
 }
 
 async function readStanding(reader: Reader, path: string): Promise<Standing> {

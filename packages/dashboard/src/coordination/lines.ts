@@ -10,11 +10,24 @@ import { type LineMember, parseMember } from './names.js';
 /** The number of holders that a row describes, and of waiters. */
 const CONTENDERS_MAX = 5;
 
+interface LinePlace {
+  readonly kind: string;
+  readonly path: string;
+  readonly name: string;
+  readonly isGuessed?: boolean;
+}
+
+/** Returns false if a member disproves the guess that its line is a lock, or an election. */
+export function isMemberOf({ kind, isGuessed }: LinePlace, { isCandidate }: LineMember): boolean {
+  return !isGuessed || isCandidate === (kind === 'leaders');
+}
+
 /** Returns undefined if nobody stands in the line. */
-export async function readLine(reader: Reader, path: string, name: string): Promise<Line | undefined> {
+export async function readLine(reader: Reader, line: LinePlace): Promise<Line | undefined> {
+  const { path, name, isGuessed } = line;
   const { names = [], count = 0 } = (await reader.list(path)) ?? {};
   const members = membersOf(names);
-  if (members.length === 0 && names.length > 0) return undefined;
+  if ((isGuessed || names.length > 0) && !members.some((member) => isMemberOf(line, member))) return undefined;
   const holderCount = countHolders(members);
   const describe = async (some: readonly LineMember[]): Promise<Contender[]> =>
     (await Promise.all(some.slice(0, CONTENDERS_MAX).map((member) => readContender(reader, path, member)))).flat();

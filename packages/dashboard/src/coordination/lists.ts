@@ -4,7 +4,7 @@ import type { Coordination, LineDetail, List, Session, Topic } from '../answers/
 import { ApiError } from '../api-error.js';
 import { type ListQuery, matcherOf, pageOf } from '../paging.js';
 import type { Read } from '../reader.js';
-import { ThrottledCache, ThrottledMap } from '../throttled-cache.js';
+import { SHOWN_REUSE_MS_MAX, ThrottledCache, ThrottledMap } from '../throttled-cache.js';
 import { Catalog, KINDS, type Kind, topicOf } from './catalog.js';
 import { type Overview, readOverview } from './coordination.js';
 import { readLineDetail } from './lines.js';
@@ -34,7 +34,7 @@ export class Lists {
     this.#read = read;
     this.#places = places;
     this.#topics = new Map(KINDS.map(topicOf).map((topic) => [topic, new TopicList(catalogsOf(topic), clock, read)]));
-    this.#lines = new ThrottledMap(clock, LINE_REQUESTS_PER_SECOND);
+    this.#lines = new ThrottledMap(clock, LINE_REQUESTS_PER_SECOND, SHOWN_REUSE_MS_MAX);
     this.#overview = new ThrottledCache(clock, OVERVIEW_REQUESTS_PER_SECOND, async () => {
       const found = await places.get();
       return read((reader) => reader.costOf((own) => readOverview(own, found, byKind)));

@@ -18,8 +18,8 @@ const FETCHED_BYTES_MAX = 16_384;
 
 /** Each returns undefined if the thing is gone or not in use. */
 export const READERS = {
-  locks: (reader, { path, name }) => readLine(reader, path, name),
-  leaders: (reader, { path, name }) => readLine(reader, path, name),
+  locks: readLine,
+  leaders: readLine,
   async jobs(reader, { path, name, isRequested }) {
     const job = await readJob(reader, path, name);
     return job && isRequested ? { ...job, requestedAtMs: await requestedAtMs(reader, path) } : job;

@@ -4,6 +4,7 @@ import type { SessionsReport } from '@quorate/server/internal';
 import type { Coordination, Session } from '../answers/coordination.js';
 import type { Participant } from '../answers/queues.js';
 import type { Entry } from './catalog.js';
+import { isMemberOf } from './lines.js';
 import { parseMember } from './names.js';
 
 /** The number of ephemerals that are named for a session. */
@@ -68,7 +69,8 @@ export function sessionsOf(belongings: Belongings, report: SessionsReport | unde
     const line = lines.get(parentOf(path));
     const member = line && parseMember(baseNameOf(path));
     if (job !== undefined) note(session, path, `runs the job ${job.name}`, job.lastRun?.instance);
-    else if (line !== undefined && member !== undefined) note(session, path, roleIn(line, member.sequence), member.instance);
+    else if (line !== undefined && member !== undefined && isMemberOf(line, member))
+      note(session, path, roleIn(line, member.sequence), member.instance);
     else note(session, path, replicaRoles.get(parentOf(path)));
   }
   const sessions = [...drafts].map(([id, { instance, roles }]): Session => {

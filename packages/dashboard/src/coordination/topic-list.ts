@@ -7,7 +7,7 @@ import type { Clock } from '@quorate/ports';
 import type { Line, List, Row } from '../answers/coordination.js';
 import { type ListQuery, matcherOf, PAGE_SIZE, pageOf } from '../paging.js';
 import type { Read, Reader } from '../reader.js';
-import { ThrottledMap } from '../throttled-cache.js';
+import { SHOWN_REUSE_MS_MAX, ThrottledMap } from '../throttled-cache.js';
 import type { Catalog, Contents, Entry } from './catalog.js';
 import { commonGaps, type Places } from './places.js';
 import { byUrgency, READ_MAX, READERS } from './rows.js';
@@ -16,6 +16,9 @@ import { byUrgency, READ_MAX, READERS } from './rows.js';
 const NAMES_REQUESTS_PER_SECOND = 35;
 const ROWS_REQUESTS_PER_SECOND = 35;
 const SEARCH_REQUESTS_PER_SECOND = 35;
+
+/** The longest time for which a searched row is used again. It keeps a full search at its rate. */
+const SEARCHED_REUSE_MS_MAX = 20_000;
 
 interface Dated<T> {
   readonly value: T;
@@ -42,8 +45,8 @@ export class TopicList {
     this.#catalogs = catalogs;
     this.#read = read;
     this.#contents = new ThrottledMap(clock, NAMES_REQUESTS_PER_SECOND);
-    this.#shown = new ThrottledMap(clock, ROWS_REQUESTS_PER_SECOND);
-    this.#searched = new ThrottledMap(clock, SEARCH_REQUESTS_PER_SECOND);
+    this.#shown = new ThrottledMap(clock, ROWS_REQUESTS_PER_SECOND, SHOWN_REUSE_MS_MAX);
+    this.#searched = new ThrottledMap(clock, SEARCH_REQUESTS_PER_SECOND, SEARCHED_REUSE_MS_MAX);
   }
 
   page(places: Places, { find, page }: ListQuery): Promise<List> {

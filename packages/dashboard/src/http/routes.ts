@@ -39,7 +39,7 @@ async function health({ monitor, inspector, mayInspect }: ApiCall): Promise<Heal
 }
 
 async function coordination(call: ApiCall): Promise<Coordination> {
-  const found = await call.inspector().coordination();
+  const found = await call.inspector().lists.coordination();
   const own = ownSessions(call);
   return { ...found, sessions: found.sessions.filter(({ id }) => !own.includes(id)) };
 }

@@ -236,9 +236,9 @@ test('no answer has a password or its hash, and known data is not sent again', a
   await client.create('/own/summary', '{"format":1}', { acl: CREATOR_ALL_ACL });
   const hash = (await client.getACL('/own')).acl[0]?.id.id.slice('ann:'.length);
   for (const route of reads.keys()) {
-    const answer = JSON.stringify(await call(`${route}?path=/own&id=a`));
+    const answer = JSON.stringify(await call(`${route}?path=/own&id=a&topic=sessions&state=failed`));
     // Only an instance that has a queue open can find a task.
-    const status = route === 'task' ? 404 : 200;
+    const status = route.includes('task') ? 404 : 200;
     expect([answer.includes(`"status":${status}`), answer.includes('canary'), answer.includes(String(hash))], route).toEqual([
       true,
       false,

@@ -34,9 +34,9 @@ const OPENINGS: Record<string, readonly string[]> = {
 
 /** The calls of each view, with the pauses between them in milliseconds. */
 const VIEWS: Record<string, Record<string, number>> = {
-  health: { health: 400, history: 5_000, access: 10_000 },
-  [`${LOCKS} locks`]: { health: 1_000, 'list?topic=locks': 1_000, access: 10_000 },
-  'large directory': { health: 1_000, 'znode?path=/large': 1_000, 'children?path=/large': 1_000, access: 10_000 },
+  health: { health: 400, history: 5_000, access: 1_000 },
+  [`${LOCKS} locks`]: { health: 1_000, 'list?topic=locks': 1_000, access: 1_000 },
+  'large directory': { health: 1_000, 'znode?path=/large': 1_000, 'children?path=/large': 1_000, access: 1_000 },
 };
 
 type Call = (route: string, body?: object) => Promise<void>;

@@ -33,7 +33,7 @@ treeTest('an edit does not overwrite the successor of its znode', async (desk) =
   await visit.sees(visit.dialog.getByRole('alert'), '/config was deleted and created again');
   await visit.key('Compare with version 0');
   await visit.key('Save');
-  await visit.sees(visit.dialog.getByRole('alert'), 'undoes their change of line 1');
+  await visit.sees(visit.dialog.getByRole('alert'), 'may undo their change of line 1');
   expect(await read(client, '/config')).toBe('theirs');
   await visit.key('Save anyway');
   await visit.sees(visit.region('Data'), 'mine');

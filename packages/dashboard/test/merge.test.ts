@@ -22,7 +22,9 @@ test('changes of different lines are both kept', async () => {
   const property = fc.property(fc.array(fc.tuple(fate, fc.nat(2))), (lines) => {
     const changedBy = (...who: string[]): string =>
       ['# no JSON', ...lines.flatMap(([by, count], at) => (who.includes(by) ? Array(count).fill(`${by} ${at}`) : `line ${at}`))].join('\n');
-    expect(merge(changedBy(), changedBy('mine'), changedBy('theirs'))).toEqual({ text: changedBy('mine', 'theirs'), clashes: [] });
+    const { text, clashes } = merge(changedBy(), changedBy('mine'), changedBy('theirs'));
+    if (clashes.length === 0) expect(text).toBe(changedBy('mine', 'theirs'));
+    else expect(lines.filter(([by, count]) => by !== 'nobody' && count === 0).length, 'removed lines').toBeGreaterThan(1);
   });
   await fc.assert(property, { numRuns: 500 });
 });
@@ -74,6 +76,16 @@ test.each([
   ['{"a":1,"a":1}', '{"a":2,"a":1}', '{"a":1,"a":3}', '{"a":2,"a":1}', ['the data']],
   ['a\nb\nc\nd', 'a\nB\nc\nd', 'a\nß\nc\nD', 'a\nB\nc\nD', ['line 2']],
   ['a\nb\nc', 'a\nb\nC', 'A\nB\nß', 'a\nb\nC', ['lines 1 to 3']],
+  ['a\nb\nc\nd', 'A\nb\nc\nd', 'a\nb\nd', 'A\nb\nd', []],
+  ['a\nb\nc\nd', 'A\nb\nc\nd', 'a\nb', 'A\nb\nc\nd', ['the data']],
+  ['[eu]\nw=3\n\n[us]\nw=2\n', '[eu]\nw=3\n\n[us]\nw=0\n', '[eu]\nw=2\n', '[eu]\nw=3\n\n[us]\nw=0\n', ['the data']],
+  [
+    'a:\n p\n w\nb:\n p\n w\n',
+    'a:\n p\n w\nb:\n p\n w\n off\n',
+    'b:\n p\n w\na:\n p\n w\n',
+    'a:\n p\n w\nb:\n p\n w\n off\n',
+    ['the data'],
+  ],
   ['a\nb', 'a\nx\nb', 'a\ny\nb', 'a\nx\nb', ['line 2']],
   ['a\nb\nc', 'A\nb\nc', 'A\nb\nC', 'A\nb\nC', []],
 ])('%j becomes %j here, and %j there', (base, mine, theirs, text, clashes) => {

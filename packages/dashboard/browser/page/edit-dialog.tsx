@@ -121,7 +121,7 @@ function doubtOf(base: Content, draft: Content, clashes: readonly string[]): Que
   const fault = base.isHex || jsonFault(base.text) !== undefined ? undefined : jsonFault(draft.text);
   const places = clashes.slice(0, CLASHES_MAX).join(', ') + (clashes.length > CLASHES_MAX ? ' and more' : '');
   const doubts = [
-    places && `The two changes do not fit together, so your text undoes their change of ${places}.`,
+    places && `The two changes do not fit together, so your text may undo their change of ${places}.`,
     fault && `The znode holds JSON, and your text is no valid JSON: ${fault}.`,
   ].filter(Boolean);
   return doubts.length === 0 ? undefined : [doubts.join(' '), 'Save anyway'];

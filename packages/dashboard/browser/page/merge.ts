@@ -76,13 +76,17 @@ function hunksOf(before: readonly string[], after: readonly string[]): Hunk[] {
 }
 
 /**
- * Returns true if each hunk has a line that neither text repeats. A difference may take a line for
- * its twin in another record, such as a second `weight=1`, and would then change that record.
+ * Returns true if each hunk has a line that neither text repeats, and removes no record. A
+ * difference may take a line for its twin in another record, such as a second `weight=1`, and would
+ * then change that record. An insertion belongs to the line before it.
  */
 function arePlaced(hunks: readonly Hunk[], base: readonly string[], other: readonly string[]): boolean {
   const [inBase, inOther] = [Map.groupBy(base, String), Map.groupBy(other, String)];
   const isUnique = (line: string): boolean => inBase.get(line)?.length === 1 && (inOther.get(line)?.length ?? 0) <= 1;
-  return hunks.every(({ from, to }) => (from === to ? base.slice(Math.max(0, from - 1), to + 1) : base.slice(from, to)).some(isUnique));
+  return hunks.every(({ from, to, lines }) => {
+    const anchors = from === to ? base.slice(Math.max(0, from - 1), Math.max(1, from)) : base.slice(from, to);
+    return to - from <= lines.length + 1 && anchors.some(isUnique);
+  });
 }
 
 /** An insertion collides also with what it touches, since their order would be a guess. */

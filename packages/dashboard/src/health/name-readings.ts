@@ -30,11 +30,12 @@ function candidatesFor({ sid, state, address }: Reading, readings: readonly Read
     );
   const free = [...report.voters, ...report.observers].filter((member) => !isTaken(member));
   const atHost = free.filter((member) => isAtHost(address, member, report));
+  const possible = atHost.length > 0 ? atHost : free;
+  if (state === 'looking') return possible;
   // If the connect string names all others as the configuration does, this address is a stray one.
-  const isStray = readings.every(({ sid, address = '' }) => sid === undefined || isAtHost(address, sid, report));
-  const possible = atHost.length > 0 ? atHost : state === 'unreachable' && isStray ? [] : free;
-  // The address may be a mistyped one of a member that runs.
-  return state === 'unreachable' && possible.some((member) => isConnected(member, report)) ? [] : possible;
+  const isStray = atHost.length === 0 && readings.every(({ sid, address = '' }) => sid === undefined || isAtHost(address, sid, report));
+  // It may also be a mistyped one of a member that runs.
+  return isStray || possible.some((member) => isConnected(member, report)) ? [] : possible;
 }
 
 function isConnected(sid: number, { synchronized, learners = [] }: ServerReport): boolean {

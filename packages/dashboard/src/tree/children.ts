@@ -50,8 +50,9 @@ interface List {
 }
 
 interface Kept {
-  /** That of the directory before the read; undefined if the list is partial. */
-  pzxid: Zxid | undefined;
+  /** That of the directory before the read. */
+  readonly pzxid: Zxid;
+  isPartial: boolean;
   readonly atMs: number;
   readonly list: Promise<List>;
 }
@@ -94,11 +95,13 @@ export class ChildLists {
     const key = JSON.stringify([selection, czxid, aversion]);
     const atMs = reader.client.clock.now();
     let kept = this.#kept.get(key);
-    if (kept === undefined || (kept.pzxid !== pzxid && atMs - kept.atMs >= REUSE_MS_PER_CHILD * numChildren)) {
+    if (kept === undefined || ((kept.isPartial || kept.pzxid !== pzxid) && atMs - kept.atMs >= REUSE_MS_PER_CHILD * numChildren)) {
       const list = this.#reading.then(async () => readList(reader, selection, await reader.hasPages(), atMs + READ_MS_MAX));
-      const fresh: Kept = { pzxid, atMs, list };
+      const fresh: Kept = { pzxid, isPartial: false, atMs, list };
       this.#reading = list.then(
-        ({ isPartial }) => isPartial && (fresh.pzxid = undefined),
+        ({ isPartial = false }) => {
+          fresh.isPartial = isPartial;
+        },
         () => this.#kept.delete(key),
       );
       kept = fresh;

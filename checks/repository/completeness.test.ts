@@ -60,7 +60,7 @@ test('every counter is incremented, published and documented', () => {
   const table = 'packages/system/src/server/monitoring/server-counters.ts';
   expectIn('packages/server/src', counters);
   expectIn(table, counters);
-  expectIn('docs/reference/metrics-and-logs.md', namesIn(table, /(?<=(ofServer\(\s*|name: )')\w+/g));
+  expectIn('docs/operating/monitoring.md', namesIn(table, /(?<=(ofServer\(\s*|name: )')\w+/g));
 });
 
 test('every network transport is exported and runs transportSuite', () => {

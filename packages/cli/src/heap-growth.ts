@@ -4,6 +4,10 @@
  * A server keeps its data and messages in ArrayBuffers, so its heap is small. V8 gives a small heap
  * little room to grow, and counts new buffers against that room. A busy server would collect
  * several times a second.
+ *
+ * Under a full load of large values, the smaller growth saves about 35 MB, and costs up to a fifth
+ * of the rate. Small writes keep their rate. Node refuses the flag in `NODE_OPTIONS`, so a user
+ * runs `node --heap-growing-percent=300 "$(npm root)/quorate/dist/esm/bin.js" serve zoo.cfg`.
  */
 import { setFlagsFromString } from 'node:v8';
 import { memoryLimits } from '@quorate/ports/internal';

@@ -8,7 +8,7 @@ const WAITING_BYTES_MAX = 1024 * 1024;
 
 /**
  * Returns a logger that writes to `stream`. After lines were dropped, the next line reports how
- * many.
+ * many. That field is `linesLost`.
  */
 export function jsonLog(stream: Writable): Logger {
   let dropped = 0;

@@ -1,4 +1,12 @@
-/** The shell's command `changes`. */
+/**
+ * The shell's command `changes`.
+ *
+ * Each change is a line. Paths and values are strings of JSON, and a value that is not UTF-8 is in
+ * base64. A cursor also comes alone while other subtrees change. With `--json`, a transaction is a
+ * line with `isListing`, `changes` and `cursor`, and a change has `data` or `base64`.
+ *
+ * The command ends with 0 at a signal, or when the reader of its pipe has ended.
+ */
 import type { Change, ChangesItem } from '@quorate/client';
 import { parseCursor } from '@quorate/protocol/internal';
 import { numberOf } from './given-numbers.js';

@@ -1,4 +1,9 @@
-/** `quorate shell`: a zkCli.sh built on our client. Runs one command, or reads many. */
+/**
+ * `quorate shell`: a zkCli.sh built on our client. Runs one command, or reads many.
+ *
+ * At a terminal it has a history, TAB completes commands and paths, and control characters in
+ * values and ids are escaped. Output to a pipe or a file is exact.
+ */
 
 import { existsSync } from 'node:fs';
 import { createInterface, type Interface } from 'node:readline';

@@ -35,7 +35,9 @@ type Query<T> = (done: (error: Error | null, found: readonly T[]) => void) => vo
 
 /**
  * Looks a name up for every connection, but never twice at a time. If the lookup fails or takes
- * longer than 250 ms, the name's last known addresses are used.
+ * longer than 250 ms, the name's last known addresses are used. They are kept only in memory. Node
+ * runs two lookups at a time, so two slow names delay the first lookup of a third. A larger
+ * `UV_THREADPOOL_SIZE` allows more.
  *
  * @example
  * const resolver = new HostResolver();

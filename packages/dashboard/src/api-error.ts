@@ -1,5 +1,11 @@
 import { type ErrorName, isZooKeeperError } from '@quorate/protocol';
 
+/**
+ * The status of each code. CONFLICT means that the version, the count or the data is not as
+ * expected, that no instance has a queue open, or that no server can take over. TOO_LARGE covers
+ * limits and quotas. After INTERNAL, the host's log has the error. UNSUPPORTED means that the
+ * servers lack the request, and UNAVAILABLE that no server serves, or no instance answers.
+ */
 const STATUSES = {
   BAD_REQUEST: 400,
   UNAUTHORIZED: 401,

@@ -26,7 +26,10 @@ export interface Inspection {
 }
 
 export interface DashboardOptions<Request extends AnyRequest = AnyRequest> {
-  /** Returns true if the caller of a request may see the dashboard. */
+  /**
+   * Returns true if the caller of a request may see the dashboard. Any other caller gets the status
+   * 403.
+   */
   readonly allow: (request: Request) => boolean | Promise<boolean>;
   /** Returns true if such a caller may make changes too. Without it, nobody may. */
   readonly allowChanges?: ((request: Request) => boolean | Promise<boolean>) | undefined;

@@ -33,7 +33,10 @@ export function asHex(bytes: Uint8Array, isAnnotated: boolean): string {
   return rows.join('\n');
 }
 
-/** The length of the longest JSON that is indented for an edit. A field of many lines is slow. */
+/**
+ * The length of the longest JSON that is indented for an edit. A field of many lines is slow. JSON
+ * of one line is saved as one line again, without blanks.
+ */
 export const INDENTED_LENGTH_MAX = 200_000;
 
 /** The data of a znode in a text field. */

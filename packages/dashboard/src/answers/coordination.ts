@@ -47,7 +47,10 @@ export interface Gap {
   readonly text: string;
 }
 
-/** A lock or an election. */
+/**
+ * A lock or an election. A `LeaderSelector` and the partitions of a `Partitioner` are shown as
+ * locks. The age of a recipe's holder includes the time that it has waited.
+ */
 export interface Line {
   readonly name: string;
   readonly path: string;
@@ -90,7 +93,10 @@ export interface PartitionGroup {
   readonly memberCount: number;
   readonly readMemberCount: number;
   readonly hasEqualLists: boolean;
-  /** The owners. `instance` is what each has published. */
+  /**
+   * The owners. `instance` is what each has published. A partition whose task has thrown has no
+   * owner during its pause.
+   */
   readonly owners: readonly (Participant & { readonly partitions: readonly string[] })[];
   readonly unowned: readonly string[];
 }
@@ -114,7 +120,10 @@ export interface Job {
   readonly lastRun?: JobRun | undefined;
   /** The last scheduled times, if they were skipped and no run has begun since. */
   readonly missed?: Skip | undefined;
-  /** True if the run holds up the next time, or takes far longer than the last success. */
+  /**
+   * True if the run holds up the next time, or takes far longer than the last success. That is a
+   * minute after the next time, or after ten minutes and ten times that success.
+   */
   readonly isHanging: boolean;
   /** The end of the last run that has succeeded, if the job's record names it. */
   readonly succeededAtMs?: number | undefined;
@@ -172,7 +181,10 @@ export interface JobRun {
 export interface Queue {
   readonly path: string;
   readonly length: number;
-  /** The number of items that consumers have claimed and not acknowledged. */
+  /**
+   * The number of items that consumers have claimed and not acknowledged. The length of the queue
+   * includes them.
+   */
   readonly claimed?: number | undefined;
 }
 

@@ -18,7 +18,7 @@ export interface Health {
 
 /**
  * Only the instance of a service is `stopping` or has `left`: it has announced its end. One that is
- * `down` has announced nothing.
+ * `down` has announced nothing. It may only be cut off.
  */
 export type ServerState = 'leading' | 'following' | 'lagging' | 'looking' | 'stopping' | 'left' | 'down' | 'unknown';
 

@@ -92,7 +92,10 @@ export interface Limiter extends Summarized {
   /** The calls of all keys and all instances. */
   readonly running: number;
   readonly waiting: number;
-  /** True if there are more, because not all keys were counted. */
+  /**
+   * True if there are more, because not all keys were counted. The totals cover at most 10,000
+   * keys.
+   */
   readonly isLowerBound: boolean;
   /** The busiest keys. */
   readonly keys: readonly KeyUse[];

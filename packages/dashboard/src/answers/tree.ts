@@ -64,16 +64,27 @@ export interface Count {
 
 export interface Subtree {
   readonly format: 1;
-  /** The znodes, parents first. `/` is the top of the subtree. */
+  /**
+   * The znodes, parents first. `/` is the top of the subtree. One without `text` and `base64` has
+   * empty data, unless `nullData` lists it.
+   */
   readonly znodes: readonly ExportedZnode[];
   /**
    * The paths whose data is null and not empty. An export without the list does not tell the two
-   * apart.
+   * apart. Its import creates empty data, and treats existing null data as unchanged.
    */
   readonly nullData?: readonly string[] | undefined;
-  /** The next sequential number of each znode that has had more children than the export has. */
+  /**
+   * The next sequential number of each znode that has had more children than the export has. An
+   * example is `{"path": "/orders", "next": 10}`. Without the list, a counter goes on after the
+   * highest child whose name ends in exactly ten digits that begin with `00`.
+   */
   readonly sequences?: readonly { readonly path: string; readonly next: number }[] | undefined;
-  /** The containers, and the znodes with a TTL. */
+  /**
+   * The containers, and the znodes with a TTL. Examples are `{"path": "/lock", "isContainer":
+   * true}` and `{"path": "/lease", "ttlMs": 60000}`. A TTL counts from the import. Apache's servers
+   * tell neither, so their containers become plain znodes.
+   */
   readonly lifetimes?:
     | readonly { readonly path: string; readonly isContainer?: true | undefined; readonly ttlMs?: number | undefined }[]
     | undefined;

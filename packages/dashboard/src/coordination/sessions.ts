@@ -1,4 +1,9 @@
-/** Finds what each session owns, from the server's list and from the znodes that were read. */
+/**
+ * Finds what each session owns, from the server's list and from the znodes that were read.
+ *
+ * Without that list, only the sessions that own such a znode are shown. A caller who does not get
+ * the list also does not learn from an event which session has expired.
+ */
 import { baseNameOf, parentOf } from '@quorate/protocol';
 import type { SessionsReport } from '@quorate/server/internal';
 import type { Coordination, Session } from '../answers/coordination.js';

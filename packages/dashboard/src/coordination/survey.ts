@@ -1,4 +1,8 @@
-/** Searches a tree for the directories of coordinators, recipes and machines, level by level. */
+/**
+ * Searches a tree for the directories of coordinators, recipes and machines, level by level.
+ *
+ * In a tree that reaches the limit of the visits, the search is repeated every few minutes.
+ */
 import { inBatches } from '@quorate/client/internal';
 import { baseNameOf, formatSessionId, joinPath, parentOf } from '@quorate/protocol';
 import { DEFAULT_ROOT } from '@quorate/recipes/internal';

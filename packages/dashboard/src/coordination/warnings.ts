@@ -12,7 +12,10 @@ import { readLimiter, readTaskQueue } from './summaries.js';
 /** The number of jobs, of queues and of limiters that have warnings of their own. */
 const WARNED_MAX = 10;
 
-/** The times without a start after which a queue stands still: with no worker, and with one. */
+/**
+ * The times without a start after which a queue stands still: with no worker, and with one. The
+ * latter grows by the `perMs` of its rate. A paused or empty queue does not stand still.
+ */
 const UNATTENDED_MS = 60_000;
 const STALLED_MS = 5 * 60_000;
 

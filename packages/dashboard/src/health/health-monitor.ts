@@ -1,4 +1,9 @@
-/** Asks the servers while somebody looks, and remembers what they have said. */
+/**
+ * Asks the servers while somebody looks, and remembers what they have said.
+ *
+ * With Apache's servers, plots and events begin with the first request, and the latency is that of
+ * the dashboard's own `sync`. The admin port shows only the disk of its own server.
+ */
 import { endsWithin, pause } from '@quorate/client/internal';
 import type { Clock, Timer } from '@quorate/ports';
 import { Journal, SAMPLE_MS, type ServerReport } from '@quorate/server/internal';

@@ -1,4 +1,8 @@
-/** Finds out which member is at an address. A server that is down or has no leader does not say. */
+/**
+ * Finds out which member is at an address. A server that is down or has no leader does not say.
+ *
+ * So servers of one host that have been down since the start may be named by their sids.
+ */
 import { hasSameItems, hostPort } from '@quorate/protocol/internal';
 import type { ServerReport } from '@quorate/server/internal';
 import type { Reading } from './probe.js';

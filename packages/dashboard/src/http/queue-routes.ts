@@ -6,6 +6,21 @@ import { type ChosenTasks, findTask, listTasks, orderQueue, orderTasks } from '.
 import { readTaskQueueDetail } from '../coordination/summaries.js';
 import { type ApiCall, orderRoute, pathIn, type Route, type Routes, wholeIn } from './api-call.js';
 
+/**
+ * The routes for GET. Each takes the `path` of a queue.
+ *
+ * - `queue` answers the first tasks in each state, each with a `stamp`, and a `mark`.
+ * - `task` takes an `id`, with `#` written as `%23`. An answer has the first 300 characters of the
+ *   data, or all with `data=whole`.
+ * - `follow-task` also takes the last `stamp`. It answers the `task`, or once that has left, an
+ *   `end`. The end is usually known after a retry of that single task, or if the task has succeeded
+ *   under an id of its own.
+ * - `tasks` takes a `state` and an `offset`, and answers up to 20 tasks. Failed, rejected and
+ *   deferred ones begin with the newest, unless there are more than 10,000.
+ *
+ * An instance answers the last three through an ephemeral znode, at most 8 at a time. So they can
+ * fail as a change does, and need the same permissions of the ACL, even in a read-only dashboard.
+ */
 export const queueReads: Routes = [
   ['queue', queueRoute],
   ['task', taskRoute],
@@ -13,6 +28,18 @@ export const queueReads: Routes = [
   ['tasks', listRoute],
 ];
 
+/**
+ * The routes for POST. Each takes the `path` of a queue. An instance makes the change and logs it.
+ * If none takes the request within ten seconds, it is withdrawn and has no effect.
+ *
+ * - `retry-tasks` and `remove-tasks` take the `id` of a failed or rejected task. Or they take such
+ *   a `state` and a `count`, for up to 1,000 of the oldest. A `mark` instead of the count chooses
+ *   only the tasks that were counted then, and is refused if the reporter has changed.
+ * - `cancel-task` takes the `id` of a task that waits, is deferred or runs.
+ *
+ * These three answer the number `changed`. With a `stamp` beside the `id`, it is 0 if the task has
+ * changed or left. After a retry with a `stamp`, the queue keeps the result for ten minutes.
+ */
 export const queueChanges: Routes = [
   ['retry-tasks', tasksRoute('retry')],
   ['remove-tasks', tasksRoute('remove')],

@@ -5,7 +5,9 @@ import { BODY_BYTES_MAX, BODY_TOO_LARGE, LARGE_IMPORT_STEP } from '../body-limit
 
 /**
  * The most opening brackets and braces in a body, those in strings included. `JSON.parse` needs
- * thirty times the size of a body that has nothing else, which would fill a small heap.
+ * thirty times the size of a body that has nothing else, which would fill a small heap. A body is
+ * parsed in one step. With hundreds of thousands of different keys, that takes up to 50 MiB of
+ * heap, and a second or two.
  */
 export const BRACKETS_MAX = 250_000;
 

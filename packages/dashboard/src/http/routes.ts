@@ -1,4 +1,4 @@
-/** The routes of the JSON API (docs/reference/dashboard-api.md). */
+/** The routes of the JSON API (docs/operating/dashboard.md). */
 import { type Coordination, type List, TOPICS } from '../answers/coordination.js';
 import type { Health } from '../answers/health.js';
 import { badRequest } from '../api-error.js';
@@ -7,7 +7,19 @@ import { type ApiCall, noResult, optionalText, orderRoute, pageIn, pathIn, type 
 import { queueChanges, queueReads } from './queue-routes.js';
 import { treeChanges, treeReads } from './tree-routes.js';
 
-/** The routes for GET. */
+/**
+ * The routes for GET.
+ *
+ * - `access` answers `mayChange`, and the `refusal` if that is false.
+ * - `health` has the status 200 even if no leader is seen.
+ * - `history` has a sample of each server for every ten seconds of the last hour.
+ * - `coordination` has up to 200 things of each kind.
+ * - `list` takes a `topic`, and optionally `find` and a `page` from 1. It has up to 50 rows.
+ * - `line` takes the `path` of a lock or an election, and optionally a `page` of 50 contenders.
+ * - `job` takes a `path` as `coordination` gives it, and answers the job with its `history`.
+ *
+ * An error of `coordination`, or of the first page of `list` without `find`, has `lastKnown`.
+ */
 export const reads = new Map<string, Route>([
   ['access', (call) => call.access()],
   ['health', health],
@@ -20,7 +32,12 @@ export const reads = new Map<string, Route>([
   ...treeReads,
 ]);
 
-/** The routes for POST. */
+/**
+ * The routes for POST. Those for a job take its `path`, and answer `{}` once the order is stored.
+ * Repeating an order changes nothing, except that `run-job` asks for another run once the requested
+ * one has begun. `end-session` takes an `id`, and answers once the session has ended. `hand-over`
+ * takes `{}`, and answers once the hand-over has begun.
+ */
 export const changes = new Map<string, Route>([
   ...treeChanges,
   ...queueChanges,

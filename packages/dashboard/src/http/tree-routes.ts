@@ -11,6 +11,13 @@ import { type ApiCall, flagIn, noResult, optionalText, pageIn, pathIn, type Rout
 const ZNODES_MAX = 100_000;
 const EXPORT_BYTES_MAX = 16 * 2 ** 20;
 
+/**
+ * The routes for GET. Each takes a `path`.
+ *
+ * - `znode` optionally takes the `mzxid` of the data that the caller has.
+ * - `children` optionally takes `find`, and a `cursor` or a `page`. It answers up to 50 children,
+ *   sorted by character codes. After `isPartial`, a `next` leads to the status 503.
+ */
 export const treeReads: Routes = [
   ['znode', (call) => call.inspector().read((reader) => readZnode(reader, pathIn(call), optionalText(call, 'mzxid')))],
   ['children', children],
@@ -18,6 +25,19 @@ export const treeReads: Routes = [
   ['export', exportRoute],
 ];
 
+/**
+ * The routes for POST. Each takes a `path`.
+ *
+ * - `set` takes a `version`, and `text`, `base64` or `"isNull": true`. It optionally takes the
+ *   `mzxid` that the znode must still have, and answers the new `stat`.
+ * - `create` takes the data as `set` does. The znode gets the ACL of its parent.
+ * - `delete` takes `znodes`, the most that it may delete, and answers `deleted`. It optionally
+ *   takes an `mzxid`, and the `zxid` of `count`, after which nothing may have been created or
+ *   changed.
+ * - `import` takes a `subtree`, and optionally `overwrite`, `dryRun` and the `plan` of a dry run.
+ *
+ * If the `zxid` or the `plan` refuses a change, the page offers to make it anyway.
+ */
 export const treeChanges: Routes = [
   ['set', set],
   ['create', create],

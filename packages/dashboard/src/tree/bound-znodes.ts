@@ -1,4 +1,8 @@
-/** Refuses to import what relies on versions and zxids, which the servers choose anew. */
+/**
+ * Refuses to import what relies on versions and zxids, which the servers choose anew.
+ *
+ * An `AckQueue` is copied, and counts its deliveries anew.
+ */
 import { parentOf } from '@quorate/protocol';
 import { badRequest } from '../api-error.js';
 

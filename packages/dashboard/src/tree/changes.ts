@@ -1,6 +1,9 @@
 /**
  * Changes znodes as their caller has seen them. A version is not enough for that, since it begins
  * anew with each znode at a path. No request compares a zxid, so a read just before the write does.
+ *
+ * That does not protect a znode that is replaced between the read and the write, or created while
+ * its subtree is being deleted. An edit or an import that meets this says so.
  */
 import { allChildren, type CallOptions, type Client, inBatches, unless } from '@quorate/client/internal';
 import { type Acl, formatZxid, joinPath, parentOf, type Stat, type Zxid } from '@quorate/protocol/internal';

@@ -1,4 +1,9 @@
-/** Lists and searches a directory in the order of its names, which no server knows. */
+/**
+ * Lists and searches a directory in the order of its names, which no server knows.
+ *
+ * A new child can appear a second late for each 10,000 children. Apache's servers send all names in
+ * one answer, which may delay their other clients.
+ */
 import { inBatches } from '@quorate/client/internal';
 import { joinPath, type Stat, type Zxid } from '@quorate/protocol';
 import type { Children } from '../answers/tree.js';

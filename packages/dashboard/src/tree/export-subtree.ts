@@ -1,4 +1,4 @@
-/** Reads a subtree as JSON (docs/reference/dashboard-api.md). Others may change it meanwhile. */
+/** Reads a subtree as JSON (docs/operating/dashboard.md). Others may change it meanwhile. */
 import { isUtf8 } from 'node:buffer';
 import { type Client, inBatches, unless } from '@quorate/client/internal';
 import { type Acl, childrenEver, isZooKeeperError, joinPath, Permission, TextSet } from '@quorate/protocol/internal';

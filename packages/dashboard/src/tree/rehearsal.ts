@@ -2,6 +2,9 @@
  * Lets the servers judge the writes of an import before any is made. Only they know their schemes,
  * their limits and the rights of this client. Each trial is a request that cannot succeed, and its
  * error tells whether the write would have.
+ *
+ * An audit log shows the trials. The client needs the right to create children under each ACL of
+ * the file. With a chroot, only the quota over its path is checked.
  */
 import { type CallOptions, type Client, isMultiError, type MultiError, type Operation, unless } from '@quorate/client/internal';
 import { type Acl, type ErrorName, isZooKeeperError, joinPath, OPEN_ACL_UNSAFE, parentOf, type Stat } from '@quorate/protocol/internal';

@@ -1,6 +1,8 @@
 /**
  * Carries the counters of sequential names into a copy. A counter is the number of children that
  * were ever created, and no request sets it. So an import creates and deletes a child repeatedly.
+ *
+ * That child is `quorate-import`. The import needs both rights there, and recursive watches see it.
  */
 
 import { type CallOptions, type Client, type Operation, unless } from '@quorate/client/internal';

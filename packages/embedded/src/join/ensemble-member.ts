@@ -31,7 +31,10 @@ export interface MemberInfo {
 
 /** This instance's part in the ensemble. */
 export class EnsembleMember {
-  /** Resolves when the member stops: with undefined after `close`, or with the fatal error. */
+  /**
+   * Resolves when the member stops: with undefined after `close`, or with the fatal error. After an
+   * error its clients are closed, so let the process exit and restart.
+   */
   readonly ended: Promise<Error | undefined>;
   readonly #settings: JoinSettings;
   readonly #host: NodeHost;
@@ -94,7 +97,11 @@ export class EnsembleMember {
     return this.#instance.server && this.#host.running;
   }
 
-  /** All members, including this one. A stopped instance stays listed for `replaceAfterMs`. */
+  /**
+   * All members, including this one. A stopped instance stays listed for `replaceAfterMs`. Only
+   * instances of `joinEnsemble` can be members, and `/zookeeper/config` lists their ids instead of
+   * their addresses.
+   */
   get members(): readonly MemberInfo[] {
     const { config, directory, id: ownId } = this.#instance;
     return membersOf(config).map((sid) => {
@@ -125,7 +132,9 @@ export class EnsembleMember {
 
   /**
    * Waits until this member serves, has a vote if one is due to it, and has heard from every voter
-   * that the leader counts on. Each call asks the voters anew.
+   * that the leader counts on. Each call asks the voters anew. If one more loss would stop the
+   * ensemble, it also waits up to `replaceAfterMs` for an observer that could take an absent vote,
+   * unless that observer is degraded.
    *
    * @throws the signal's reason, or an error if the member has retired or stopped.
    */
@@ -139,7 +148,8 @@ export class EnsembleMember {
   }
 
   /**
-   * Opens another session, for example after one has expired.
+   * Opens another session, for example after one has expired. To get a new one after each expiry,
+   * use `forEachSession(() => member.connect(), …)`.
    *
    * @throws any error of `Client.connect`, or the error that stopped the member.
    */
@@ -189,7 +199,14 @@ export class EnsembleMember {
     this.#onReadiness = listener;
   }
 
-  /** Closes this member's clients, retires it, and stops its server. */
+  /**
+   * Closes this member's clients, retires it, and stops its server. A voter closes at once if the
+   * other voters are a quorum without it. Otherwise it waits up to `leaveTimeoutMs` for an instance
+   * that runs or appears in DNS to take its vote. That wait also ends after 3 s without a leader.
+   *
+   * If the disk hangs, this takes at most `leaveTimeoutMs`, the time of a server's close and 4 s
+   * more, and logs a warning. A process that a signal would have ended then kills itself.
+   */
   close(): Promise<void> {
     if (this.#closed === undefined) {
       this.#closed = this.ended.then(() => {});

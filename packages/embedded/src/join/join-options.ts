@@ -55,7 +55,7 @@ export type MemberClientOptions = Omit<ClientOptions, 'connector' | 'firstServer
 export interface JoinOptions {
   /** The name of the service. Instances with different names never form an ensemble. */
   readonly name: string;
-  /** This instance's own directory. It is created if it is missing. */
+  /** This instance's own directory. It is created if it is missing. Never copy it. */
   readonly dataDir: string;
   /** The address at which the other instances reach this one, as `host:port`. */
   readonly listen: string;
@@ -64,20 +64,31 @@ export interface JoinOptions {
    * name, all instances use the same port. Once the ensemble exists, one running member suffices.
    */
   readonly members: string | readonly string[];
-  /** A random secret of at least 32 characters. It authenticates instances and encrypts traffic. */
+  /**
+   * A random secret of at least 32 characters. It authenticates instances and encrypts traffic. A
+   * secret that is easy to guess can be cracked offline. Blanks and line ends around it do not
+   * count. It is a pre-shared key of TLS, which needs Node or Bun 1.5.
+   */
   readonly secret?: string | undefined;
-  /** Mutual TLS instead of `secret`. Every certificate that `ca` has signed may join. */
+  /**
+   * Mutual TLS instead of `secret`. Every certificate that `ca` has signed may join. `tlsFiles`
+   * reloads renewed files.
+   */
   readonly tls?: PeerTls | undefined;
   /**
    * True to let anyone who reaches the port join. Otherwise an address other than loopback needs
    * `secret` or `tls`.
    */
   readonly insecurePeers?: boolean | undefined;
-  /** The address to bind, or `'*'` for all. Defaults to the host of `listen`. */
+  /**
+   * The address to bind, or `'*'` for all. Defaults to the host of `listen`. Set it if `/etc/hosts`
+   * gives that host 127.0.1.1, as Debian does.
+   */
   readonly bindHost?: string | undefined;
   /**
-   * The fewest instances that may found the ensemble. It must be more than half of the instances
-   * of the first deployment. Defaults to the length of the list, or to 3 with a DNS name.
+   * The fewest instances that may found the ensemble. It must be more than half of the instances of
+   * the first deployment. Defaults to the length of the list, or to 3 with a DNS name. Use 1 for
+   * development.
    */
   readonly founders?: number | undefined;
   /**
@@ -90,8 +101,9 @@ export interface JoinOptions {
   /** The number of voters below which the ensemble does not shrink, an odd number; 1 by default. */
   readonly votersMin?: number | undefined;
   /**
-   * The absence after which a member counts as gone forever, in milliseconds; 60,000 by default.
-   * A spare takes an absent voter's vote without waiting for that.
+   * The absence after which a member counts as gone forever, in milliseconds; 60,000 by default. A
+   * spare takes an absent voter's vote without waiting for that. The time starts again with each
+   * new leader.
    */
   readonly replaceAfterMs?: number | undefined;
   /**
@@ -99,23 +111,34 @@ export interface JoinOptions {
    * default.
    */
   readonly leaveTimeoutMs?: number | undefined;
-  /** False to only log promotions, demotions and removals; true by default. */
+  /**
+   * False to only log promotions, demotions and removals; true by default. The leader still admits
+   * observers. To apply a decision, call `member.server.reconfigure({ ...member.server.config,
+   * voters, observers })` on the leader, which returns 0 if the change was proposed. Give all
+   * instances the same settings, because those of the current leader apply.
+   */
   readonly autopilot?: boolean | undefined;
   /**
    * False to add no listeners for SIGTERM and SIGINT. By default either signal retires the member.
-   * If the signal would have ended the process, the member first closes.
+   * If the signal would have ended the process, the member first closes. A second Ctrl-C ends the
+   * process at once. A signal before `joinEnsemble` has resolved makes that call reject.
    */
   readonly handleSigterm?: boolean | undefined;
   /** Resolves `members` instead of DNS. Each result is a host or `host:port`. */
   readonly resolve?: ((name: string) => Promise<readonly string[]>) | undefined;
   /**
    * Options of this instance's server. By default it has no client port, a tick of 500 ms, and
-   * session timeouts of up to 120 ticks.
+   * session timeouts of up to 120 ticks. `tickTimeMs` should be at least ten round trips between
+   * instances. While the disk is degraded, the clients of its ports are not carried to another
+   * voter, so they must list other servers. Local sessions cannot move.
    */
   readonly server?: Omit<ServerConfig, (typeof MANAGED)[number]> | undefined;
   /** Options of the returned client, and defaults for `member.connect`. */
   readonly client?: MemberClientOptions | undefined;
-  /** The logger. By default nothing is logged. */
+  /**
+   * The logger. Without one, a process warning is emitted for an error, for a store that is kept
+   * because of lost writes, and for a wait of over 10 s.
+   */
   readonly logger?: Logger | undefined;
   /** A signal that aborts the wait for the ensemble. It has no effect afterwards. */
   readonly signal?: AbortSignal | undefined;

@@ -1,6 +1,9 @@
 /**
  * The limits that follow from the size of the heap (docs/reference/servers.md). They compare
  * estimates, and never the heap in use, so the same requests always get the same answers.
+ *
+ * An ACL that some znode already has is never refused. A heap below 128 MiB can run out before the
+ * limits apply, with thousands of connections or with long paths beyond Latin-1.
  */
 
 export interface HeapLimits {

@@ -18,7 +18,9 @@ import { ServerStore, type StoreParts } from './store/server-store.js';
 
 /**
  * Starts a server and resolves when its ports are open. It may still be waiting for its peers then;
- * use `ready` to wait until it serves.
+ * use `ready` to wait until it serves. It logs nothing by default. A `close` does not end the wait
+ * of `ready`, so pass that a `signal` if you may close the server first. If `logger` throws, the
+ * line is dropped with a warning, and the server goes on.
  *
  * @throws TypeError if an option is invalid, or the directory has Apache ZooKeeper data that was
  * not imported.

@@ -5,6 +5,10 @@
  * A store may add limits by `wantsSnapshot`. `LogStorage` has two, in packages/log/src/space.ts,
  * because only it knows its volume. The manual has all seven in one table, with their reasons
  * (docs/reference/servers.md, "Snapshots and log compaction").
+ *
+ * While a follower catches up, its leader keeps all further txns in memory, and postpones its
+ * snapshot. While a voter is away, all servers keep what it misses, until that outweighs a
+ * snapshot. The limit for a store in memory does not apply then.
  */
 
 const MIB = 1024 * 1024;
@@ -34,7 +38,7 @@ const LIMITS = {
   /** The user has chosen it, as by `snapCount`. */
   chosenTxns: ({ snapshotEvery = Infinity }) => snapshotEvery,
 
-  /** A start must replay each change. */
+  /** A start must replay each change. Each ephemeral of a closed session is one. */
   replayedChanges: ({ snapshotBytes }) => Math.max(100_000, snapshotBytes / 1024),
 
   /** A start must read each byte. */
@@ -64,7 +68,10 @@ export function dueLength(facts: LimitFacts): LogLength {
   };
 }
 
-/** Returns that length for a server that is idle or about to stop. Only its next start counts. */
+/**
+ * Returns that length for a server that is idle or about to stop. Only its next start counts. A
+ * stop saves no such snapshot above 512 MiB of data.
+ */
 export function earlyLength(facts: LimitFacts, changes = EARLY_SHARE * LIMITS.replayedChanges(facts)): LogLength {
   return { txns: Infinity, changes, bytes: EARLY_SHARE * LIMITS.readBytes(facts) };
 }

@@ -1,6 +1,10 @@
 /**
  * Chooses the *stand-in*: a sound voter that serves the clients of this instance, while a slow disk
  * or link keeps its own server from serving.
+ *
+ * The clients reach it through its `listen` port, and have the same rights there. Meanwhile the log
+ * and a coordinator's `health.reason` say `the disk of … is slow or hangs`. They also say so if a
+ * write to `instance.json` takes 10 s. A bootstrap needs the disks of all founders.
  */
 import type { Config, Server } from '@quorate/server';
 import { linkObstacleOf } from '@quorate/zab/internal';

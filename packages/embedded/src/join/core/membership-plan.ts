@@ -8,6 +8,13 @@
  * - The newest members get a majority of the votes, once they have proven themselves.
  * - A member that was sick lately gains a vote only if the ensemble needs it.
  * - A member enters and exits as an observer, and a sid is reused only by a later change.
+ *
+ * A member's age counts from the first time that its directory joined, so a restart does not make
+ * it newer. Once the newest members vote, the ensemble usually survives a kill of all old
+ * instances, but not of all new ones.
+ *
+ * "Lately" means in the last 600 ticks, as far as the current leader knows. Such a member gets a
+ * vote only to replace a voter or to make three voters, and only if no other observer can.
  */
 
 import { SID_MAX } from '@quorate/protocol/internal';

@@ -37,6 +37,7 @@ const FROM_OPENER = 0x80;
 
 /**
  * Creates a byte transport over UDP. The port is bound when this resolves, and `stop` releases it.
+ * Unlike TCP and TLS, it logs no failed attempts to connect, and neither does `websocketPeers`.
  *
  * @throws ListenError if the port cannot be bound, TypeError if an option is invalid.
  */

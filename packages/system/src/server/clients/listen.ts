@@ -40,7 +40,7 @@ export interface ListenOptions {
   readonly handshakeTimeoutMs?: number | undefined;
   /**
    * The limit on buffered replies and events per client, in bytes; 64 MiB by default. A slower
-   * client is disconnected.
+   * client is disconnected. Within a process, the limit is fixed.
    */
   readonly outboxBytesMax?: number | undefined;
   /**
@@ -65,7 +65,9 @@ export interface ListenOptions {
   readonly logger?: Logger | undefined;
   /**
    * Returns the reply to a four-letter word sent instead of a handshake, or undefined for an
-   * unknown word. By default `ruok`, `envi`, `isro`, `srvr` and `mntr` are answered.
+   * unknown word. By default `ruok`, `envi`, `isro`, `srvr` and `mntr` are answered. That `mntr` is
+   * short, and `envi` has only the versions. The figures are those of the leader, or of the server
+   * that `server` names.
    */
   readonly words?: ((word: string) => string | undefined) | undefined;
 }

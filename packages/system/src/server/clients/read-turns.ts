@@ -6,6 +6,8 @@
  * turns, the process also reads from its peers and accepts a connection. Node accepts only one per
  * turn, so turns are shorter while connections arrive; otherwise a flood would lock out legitimate
  * clients.
+ *
+ * A client's turn ends after 128 requests or 64 KiB of answers.
  */
 import { macrotask } from '@quorate/ports/internal';
 

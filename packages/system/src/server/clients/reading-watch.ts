@@ -2,6 +2,13 @@
  * Detects a client that has stopped reading its replies.
  *
  * The socket's idle timeout cannot do this, because such a client may still be sending pings.
+ *
+ * Progress shows only when the operating system takes more bytes. On a fast link, Linux takes up to
+ * 4 MB at once, and then over 1 MB at a time. A connection ends at the latest after twice its time.
+ *
+ * Once the system has all bytes of a last reply, the server closes its end after 5 s. The rest
+ * still arrives, unless the client sends something: the system then resets the connection,
+ * unlogged.
  */
 import type { Socket } from 'node:net';
 import { unsentBytes } from '../../net/unsent-bytes.js';

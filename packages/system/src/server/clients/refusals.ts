@@ -1,4 +1,9 @@
-/** Counts and logs the connections that a limit refuses. The client sees only that they close. */
+/**
+ * Counts and logs the connections that a limit refuses. The client sees only that they close.
+ *
+ * The warning has the client in `address`. Those that `connectionThrottle` rejects are only
+ * counted.
+ */
 import { loggerOf } from '../../logging/logger.js';
 import { withoutRepeats } from '../../logging/without-repeats.js';
 import type { ListenerCounts } from '../../net/listener-counts.js';

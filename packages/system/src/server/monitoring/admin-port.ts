@@ -4,6 +4,20 @@
  *
  * Commands that change state or reveal data or clients need authentication (`admin-access.ts`,
  * CVE-2025-58457). Changes require POST. Session ids are hexadecimal strings.
+ *
+ * The answers differ from those of Apache ZooKeeper 3.8.0 in these ways:
+ *
+ * - `connections` and `stats` list every connection in `connections`, and have no
+ *   `secure_connections`.
+ * - `dump` has `session_id_to_timeout` in place of `expiry_time_to_session_ids`.
+ * - `initial_configuration` is the text of `conf`, with the members of the start. It is not
+ *   zoo.cfg, which can contain secrets.
+ * - `last_snapshot` has −1 until the first snapshot. Apache writes an empty one at its start.
+ * - `leader` names a standalone server as its own leader. Apache returns an error.
+ * - `observers` has only their number.
+ * - `server_stats` and `stats` leave out fields without a meaning here, such as
+ *   `fsync_threshold_exceed_count`.
+ * - `zabstate` omits the addresses, because it is open. It also works on a standalone server.
  */
 import { realRandom } from '@quorate/ports';
 import { counterOf, formatSessionId, formatZxid, hostPort } from '@quorate/protocol/internal';

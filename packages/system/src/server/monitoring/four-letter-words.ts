@@ -4,6 +4,17 @@
  *
  * The replies have the formats that ZooKeeper's tools parse. Long lists are truncated at
  * `WORD_LINES_MAX` lines, with a note (CVE-2017-5637).
+ *
+ * They differ from those of Apache ZooKeeper 3.8.0 in these ways:
+ *
+ * - The version is `3.8.0-quorate-…`, because tools infer features from its first part.
+ * - `srvr` and `stat` leave out the connection that asks, and count the root once instead of twice.
+ * - In `cons`, `lresp` is measured from the start of the process.
+ * - `mntr` has only the metrics with the same meaning here.
+ * - `dump` lists sessions with their timeouts, as an Apache follower does.
+ * - `wchs`, `wchc` and `wchp` cover all watches, and not only those of getData, exists and
+ *   addWatch. `wchs` counts a path once for each kind. Control characters are escaped.
+ * - `hash` is the present digest. `gtmk` and `stmk` answer 0. `envi` has `node.version`.
  */
 import { arch, freemem, homedir, hostname, platform, release, totalmem, userInfo } from 'node:os';
 import { printable } from '@quorate/ports/internal';

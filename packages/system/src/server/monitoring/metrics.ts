@@ -1,6 +1,15 @@
 /**
  * Prometheus metrics. Server metrics have ZooKeeper's names, and process metrics have those of
  * prom-client.
+ *
+ * The packets and the latencies among the gauges count from the start or the last `srst`. Sizes of
+ * proposals are bytes, and −1 before the first. `synced_followers` leaves out a member with a slow
+ * disk while the others are a sound majority. `connection_drop_probability` and
+ * `connection_token_deficit` are the rejected share and the missing tokens of `connectionThrottle`.
+ *
+ * ZooKeeper's other metrics are not offered. Most measure what does not exist here, such as the
+ * queues between its threads. `propagation_latency` would compare two wall clocks, and
+ * `*_per_namespace` would let clients create unlimited labels. A digest mismatch stops the server.
  */
 import { membersOf } from '@quorate/protocol/internal';
 import { type Answerer, textAnswer } from '../../net/http/http-port.js';

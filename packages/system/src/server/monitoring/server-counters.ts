@@ -17,7 +17,10 @@ const ofServer = (name: string, help: string, read: (counts: ServerView['server'
   read: ({ server }) => read(server.counts),
 });
 
-/** The opcodes that each of the counters `op_count_*` sums up. */
+/**
+ * The opcodes that each of the counters `op_count_*` sums up. Requests that fail count too, and a
+ * multi counts once.
+ */
 const OPERATIONS: Readonly<Record<string, readonly number[]>> = {
   add_watch: [OpCode.addWatch],
   check: [OpCode.check],
@@ -49,7 +52,10 @@ const ofOperations = (name: string, types: readonly number[]): ServerCounter =>
     types.reduce((sum, type) => sum + counts.requests(type), 0),
   );
 
-/** The counters. Each starts at zero with the server and never decreases. */
+/**
+ * The counters. Each starts at zero with the server and never decreases. A server without a
+ * `dataDir` counts only the lost writes of Apache's leaders.
+ */
 export const SERVER_COUNTERS: readonly ServerCounter[] = [
   ofServer('connection_request_count', 'handshakes that clients have begun', (counts) => counts.connectionRequests),
   ofServer('connection_revalidate_count', 'handshakes of clients that came with a session', (counts) => counts.connectionRevalidations),

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 
-// Every CVE in docs/operating/threat-model.md has a test with that CVE in its title.
+// Every CVE in docs/operating/security.md has a test with that CVE in its title.
 
 const root = resolve(import.meta.dirname, '../..');
 const CVE = /CVE-\d{4}-\d{4,}/g;
@@ -20,7 +20,7 @@ function titled(): Set<string> {
 }
 
 const tested = titled();
-const named = [...readFileSync(join(root, 'docs/operating/threat-model.md'), 'utf8').matchAll(/^\| (CVE-\S+) \|/gm)].map(
+const named = [...readFileSync(join(root, 'docs/operating/security.md'), 'utf8').matchAll(/^\| (CVE-\S+) \|/gm)].map(
   ([, name]) => name as string,
 );
 

@@ -10,6 +10,8 @@
  * Exits with 1 if a well-behaved client waits too long or loses its session, a bad connection is
  * not closed in time, or the server uses too much memory. Exits with 2 if the command line is
  * invalid. Needs all of 127.0.0.0/8 as loopback (Linux), and two open files per connection.
+ *
+ * Of the well-behaved calls, 99 % must take less than a third of the session timeout.
  */
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';

@@ -153,12 +153,12 @@ describe.each([
   test('a backup under writes brings back the data after the loss of every directory, with greater tokens', async () => {
     await using site = await makeSite();
     const names = { 'shop.backup': join(newDirectory(), 'shop.backup'), ...site.names };
-    const [before, after] = await backUpUnderWrites(await site.start(), typed('operating/backup.md', site.backup, names));
+    const [before, after] = await backUpUnderWrites(await site.start(), typed('operating/recovery.md', site.backup, names));
     await site.stop();
     const token = await tokenOf(await site.start());
     await site.stop();
     site.loseDirectories();
-    expect(await run(...typed('operating/backup.md', site.restore, names))).toMatchObject({ code: 0 });
+    expect(await run(...typed('operating/recovery.md', site.restore, names))).toMatchObject({ code: 0 });
     const restored = await site.start();
     const count = await (await restored.value('count', anything)).get();
     expect(count).toBeGreaterThanOrEqual(before);
@@ -205,7 +205,7 @@ test('a damaged store of file: goes on as its page says', async () => {
   const segment = join(directory, 'store', 'segment-0000000001');
   writeFileSync(segment, readFileSync(segment, 'latin1').replace('987654321', '000000000'), 'latin1');
   await expect(openCoordinator(`file:${directory}`, OPTIONS)).rejects.toThrow(/store is damaged.*quorate recover file:/);
-  const dryRun = typed('operating/backup.md', 'recover file:', { '/var/lib/shop': directory });
+  const dryRun = typed('operating/recovery.md', 'recover file:', { '/var/lib/shop': directory });
   expect((await run(...dryRun)).text).toContain('"/quorate/values/count"\noriginal');
   expect((await run(...dryRun.slice(0, -1))).code).toBe(0);
   await using coordinator = await openCoordinator(`file:${directory}`, OPTIONS);

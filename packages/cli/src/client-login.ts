@@ -5,6 +5,10 @@ import { readJaas } from '@quorate/system/internal';
 /**
  * Returns the login of the section `Client`; undefined if there is none to use.
  *
+ * As in `zkCli.sh`, the properties come from `CLIENT_JVMFLAGS` and `JVMFLAGS`. Those that count are
+ * `java.security.auth.login.config`, `java.security.krb5.conf`, and ZooKeeper's `sasl.client`,
+ * `sasl.clientconfig`, `sasl.client.username`, `server.principal` and `server.realm`.
+ *
  * @param file a `jaas.conf` that the user has named for this login. It must have the section.
  * @param properties Java's system properties. A file that they name may be for servers only.
  */

@@ -25,6 +25,10 @@ For separate servers, use quorate format --restore.
 
 export const restoreOptions = { data: { type: 'string' }, name: { type: 'string' } } as const;
 
+/**
+ * Runs the command. For `file:`, it creates the directory if its parent exists, and a service that
+ * starts meanwhile waits for its end.
+ */
 export async function restore(args: readonly string[], io: Io): Promise<ExitCode> {
   const { values, positionals } = parseArgs({ args: [...args], options: restoreOptions, allowPositionals: true });
   const { data, name } = values;

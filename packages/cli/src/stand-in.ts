@@ -16,6 +16,8 @@ const LOOK_EVERY_MS = 100;
 /**
  * Hosts until disposal, or until the service starts.
  *
+ * A service that starts takes the server over at once, unless the command is suspended by Ctrl-Z.
+ *
  * @throws the error of the server's start.
  */
 export async function standIn(directory: string, io: Io): Promise<AsyncDisposable> {

@@ -14,7 +14,12 @@ export interface KerberosTarget {
   readonly serverPrincipal?: string | undefined;
 }
 
-/** A login that a `jaas.conf` describes. The file is read once. */
+/**
+ * A login that a `jaas.conf` describes. The file is read once.
+ *
+ * A value may contain `${user.home}`, `${user.name}`, `${user.dir}`, `${java.io.tmpdir}` and
+ * `${/}`. A mistake is reported with its line.
+ */
 export interface JaasLogin extends KerberosTarget {
   /** The path of the file. */
   readonly jaas: string;
@@ -22,7 +27,12 @@ export interface JaasLogin extends KerberosTarget {
   readonly section?: string | undefined;
 }
 
-/** The way in which a client logs in. */
+/**
+ * The way in which a client logs in.
+ *
+ * A login may take the session timeout divided by the number of servers, and exchange 8 tokens of
+ * up to 64 KiB each.
+ */
 export type SaslLogin = DigestLogin | (KerberosLogin & KerberosTarget) | JaasLogin;
 
 const FORMS = "{ mechanism: 'GSSAPI', … }, { mechanism: 'DIGEST-MD5', username, password } or { jaas: path }";

@@ -7,7 +7,15 @@ export interface DigestLogin {
   readonly password: string;
 }
 
-/** A login by Kerberos. Without a keytab, it uses the tickets that `kinit` has fetched. */
+/**
+ * A login by Kerberos. Without a keytab, it uses the tickets that `kinit` has fetched.
+ *
+ * A connection outlasts its ticket. The KDC is asked only during a login: if there is no ticket for
+ * the server, one from the keytab is past half of its life, or one was refused. Refused tickets are
+ * replaced at most once a second, and kept while the KDC gives no others. Requests to the KDC run
+ * one at a time in Node's thread pool, and an exit waits for the current one. If webpack bundles
+ * Quorate as CommonJS, list `quorate` among its `externals`, or `koffi` fails to load.
+ */
 export interface KerberosLogin {
   readonly mechanism: 'GSSAPI';
   /** The principal that logs in. Defaults to that of the cache, or the first of the keytab. */

@@ -15,6 +15,10 @@ const COLON = 0x3a;
  * Returns the id by which an ACL names the login `addAuth('digest', login)`: the user name and a
  * SHA-1 hash of the whole login. The user name ends at the first colon.
  *
+ * `superDigest` needs this hash. In an ACL, the client also accepts the hashes of Apache's other
+ * `digestAlg`, the ids that `getACL` has returned, and those of an imported tree. A password that
+ * looks like a hash in base64 passes too, unless the client has logged in with it.
+ *
  * @param login `user:password`.
  * @throws TypeError if the login has no colon.
  *

@@ -9,9 +9,19 @@ export interface SaslServerOptions {
   readonly mechanism?: SaslMechanism | undefined;
   /** The `sasl` ids that may do everything (`superUser`); none when absent. */
   readonly superUsers?: readonly string[] | undefined;
-  /** The rules that shorten a principal (`security.auth_to_local`); `DEFAULT` when absent. */
+  /**
+   * The rules that shorten a principal (`security.auth_to_local`); `DEFAULT` when absent.
+   *
+   * The first rule that matches gives the name. Patterns are Java's, so `(?i)` and `\s` know only
+   * ASCII. Syntax that JavaScript lacks, such as `a++`, is refused. So are, after `(?i)`, a back
+   * reference and a class of letters of only one case.
+   */
   readonly authToLocal?: string | undefined;
-  /** The realm to which the rule `DEFAULT` applies. `startServer` finds it in krb5.conf. */
+  /**
+   * The realm to which the rule `DEFAULT` applies. `startServer` finds it in krb5.conf.
+   *
+   * `Ensemble.start` needs this option. A server that needs the realm and has none does not start.
+   */
   readonly defaultRealm?: string | undefined;
   /** True if an id lacks the `/host` of a principal that a rule shortens; false when absent. */
   readonly removeHostFromPrincipal?: boolean | undefined;

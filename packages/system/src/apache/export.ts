@@ -42,6 +42,9 @@ export interface Exported {
  * Writes the contents of a store as an Apache ZooKeeper snapshot, with its epochs. Does not change
  * the store. Includes uncommitted txns at the end of the log, as the next leader would.
  *
+ * The snapshot has its seals and its digest, and the log is empty. After a restore, the export
+ * begins in the epoch to which the restore has skipped, so fencing tokens do not fall.
+ *
  * @throws RangeError if the target is not empty, or the store is damaged or empty.
  * @throws DiskError LOCKED if a process is using the store.
  *

@@ -40,6 +40,10 @@ export interface Imported extends Omit<ApacheDirectory, 'database'> {
  * The mark is written last, so an interrupted import belongs to no ensemble. Empty its directory
  * before you retry.
  *
+ * Snapshots may be plain or compressed with gzip. An incomplete last write is ignored. The content
+ * of `/zookeeper/config` is removed, or clients such as Curator would return to the old servers. In
+ * the target, `lost+found`, `myid`, `initialize`, `zoo.cfg` and hidden files do not count as data.
+ *
  * @throws ApacheFileError if the source cannot be read, RangeError if the target is not empty, or
  * DiskError.
  *

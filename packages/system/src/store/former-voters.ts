@@ -1,6 +1,10 @@
 /**
  * The note of the voters that a store's data belongs to, while no configuration records them. It
  * has either the former voters of restored or imported data, or the survivors of an abandon.
+ *
+ * A note of former voters stays until the server first serves. A note of survivors stays until a
+ * configuration is recorded, or, without `reconfigEnabled`, until the first start after the
+ * founding.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

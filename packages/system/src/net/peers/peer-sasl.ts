@@ -6,7 +6,14 @@ import type { PeerLoginFailure, PeerLoginOptions } from '@quorate/zab/internal';
 import { type Logger, silent } from '../../logging/logger.js';
 import { withoutRepeats } from '../../logging/without-repeats.js';
 
-/** SASL between the servers (`quorum.auth.*`). The server that connects logs in. */
+/**
+ * SASL between the servers (`quorum.auth.*`). The server that connects logs in.
+ *
+ * A login must end within 10 s and 6 exchanges, with up to 64 KiB for each message. A failed one is
+ * tried again. Keytabs are read at each login, so a new key needs no restart. If `accept` has no
+ * `principal`, it takes only tickets for the service in `servicePrincipal`. `joinEnsemble` and
+ * `startMachine` have no SASL between their servers.
+ */
 export interface PeerSasl {
   /** How this server checks its peers: by its key in Kerberos, or by their passwords. */
   readonly accept:

@@ -20,6 +20,8 @@ export interface ClientTls extends RenewableTls, TlsProtocols {
   /**
    * The policy for client certificates, which `ca` must have signed (`ssl.clientAuth`). `NONE` does
    * not ask for one. Defaults to `REQUIRED`.
+   *
+   * With `OPTIONAL`, a certificate that a client sends must still be valid.
    */
   readonly clientCertificates?: 'REQUIRED' | 'OPTIONAL' | 'NONE' | undefined;
   /**

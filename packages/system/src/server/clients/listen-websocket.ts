@@ -54,6 +54,8 @@ export const WEBSOCKET_NAMES: OptionNames<Omit<WebsocketListenOptions, 'server'>
  * client that sends its bytes in binary messages. The stream may be split anywhere into messages of
  * at most 1 MiB plus 4 bytes. The limits are those of `listen`.
  *
+ * Unfinished messages count toward `linksBytesMax`.
+ *
  * @throws the same errors as `listen`.
  *
  * @example

@@ -32,6 +32,9 @@ export interface ListenOptions {
   /**
    * The address to bind. The default, `127.0.0.1`, is reachable only from this computer. `*` binds
    * all IPv4 and IPv6 addresses.
+   *
+   * A name binds each of its addresses that this computer has, and the limit of connections holds
+   * for each. If its first address is one of loopback, it binds only those.
    */
   readonly host?: string | undefined;
   /** The port, 0 to 65,535; 2181 by default. 0 picks a free port, which `Listener.port` reports. */

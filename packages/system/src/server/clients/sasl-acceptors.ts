@@ -17,6 +17,12 @@ export interface KerberosKey {
 /**
  * Returns a mechanism that checks logins by Kerberos, for `sasl.mechanism`. It needs the package
  * `koffi` and the system's GSSAPI library.
+ *
+ * Without a `principal`, or with `*`, a ticket may be for any `zookeeper/HOST` in the keytab, but
+ * for no other service. Kerberos may then look up this computer's name at each login, so slow DNS
+ * delays logins. The replay cache is a file in `KRB5RCACHEDIR`, `TMPDIR` or `/var/tmp`. If that
+ * cannot be written, the cache is in memory, which needs MIT Kerberos 1.18, and a restart empties
+ * it. If `KRB5RCACHENAME` is set, it alone decides.
  */
 export function acceptKerberos(key: KerberosKey = {}): SaslMechanism {
   checkOptions('acceptKerberos', key, ['principal', 'keytab']);

@@ -101,13 +101,28 @@ export interface ServerConfig extends ChosenOptions {
   /**
    * The ensemble to which this server adds itself, unless it is a member already. Only this
    * server's entry in `servers` is used. Implies `reconfigEnabled`. A string is short for `hosts`.
+   *
+   * It joins as an observer if its entry says so. A store that has run alone is refused, unless it
+   * had `reconfigEnabled` and no member answers: it then serves alone again. `quorate serve --join`
+   * also logs in with the section `Client` of its `jaas.conf`.
    */
   readonly join?: JoinConfig | string | undefined;
   /** Weighted groups of voters. By default a simple majority is a quorum. */
   readonly groups?: readonly Group[] | undefined;
-  /** The directory for durable data. Either this or `memory` is required. */
+  /**
+   * The directory for durable data. Either this or `memory` is required.
+   *
+   * It holds both the log and the snapshots, because one manifest records which belong together. Of
+   * two disks, one could be missing or restored without the other. Snapshots are flushed in parts
+   * of 4 MiB, so the log waits only for short flushes.
+   */
   readonly dataDir?: string | undefined;
-  /** False to refuse a `dataDir` that does not exist (`datadir.autocreate`); true by default. */
+  /**
+   * False to refuse a `dataDir` that does not exist (`datadir.autocreate`); true by default.
+   *
+   * `quorate serve` warns if it creates one. It also obeys `ZOO_DATADIR_AUTOCREATE_DISABLE`, and
+   * the key as a flag in `SERVER_JVMFLAGS`. With `--data` or `--import`, the directory must exist.
+   */
   readonly createDataDir?: boolean | undefined;
   /** True to keep all data in memory. It is lost when the process exits. */
   readonly memory?: boolean | undefined;

@@ -1,4 +1,10 @@
-/** Reads the TLS versions and cipher suites from zoo.cfg (`SSLContextAndOptions`). */
+/**
+ * Reads the TLS versions and cipher suites from zoo.cfg (`SSLContextAndOptions`).
+ *
+ * `enabledProtocols` overrides `protocol`. A version for which `ciphersuites` lists no suite is
+ * switched off. Versions before 1.2, and suites that Node lacks or that use DHE, are left out with
+ * a note.
+ */
 import { getCiphers } from 'node:tls';
 import type { TlsProtocols } from '@quorate/connect';
 import type { Setting, ZooCfgKeys } from './zoo-cfg-keys.js';

@@ -24,16 +24,16 @@ const applied: readonly KeyGroup[] = [
   },
   {
     keys: 'dataDir dataLogDir',
-    why: 'log and snapshots are [both in `dataDir`](#one-directory-for-log-and-snapshots); only an import reads `dataLogDir`',
+    why: 'log and snapshots are both in `dataDir`, so give it a fast disk. Only an import reads `dataLogDir`',
   },
-  { keys: 'datadir.autocreate', why: 'unless it is `false`, [a missing `dataDir` is created](#a-missing-datadir)' },
-  { keys: 'db.autocreate', why: 'with `false`, an empty `dataDir` begins no new ensemble, unless a file `initialize` is there' },
+  { keys: 'datadir.autocreate', why: 'set `false` in production, or an unmounted `dataDir` is created anew' },
+  { keys: 'db.autocreate', why: '[the bootstrap](recovery.md#bootstrap-a-cluster)' },
   {
     keys: 'clientPort clientPortAddress secureClientPort secureClientPortAddress',
     why: 'a port without its own address key binds every address. `secureClientPort` always demands TLS',
   },
   { keys: 'client.portUnification', why: '`clientPort` accepts TLS too. Its plain clients need no certificate' },
-  { keys: 'maxClientCnxns maxCnxns', why: 'the limits on connections to each port' },
+  { keys: 'maxClientCnxns maxCnxns', why: 'connections to each port. For 10,000, allow 11,000 open files' },
   {
     keys: `ssl.keyStore.location ssl.keyStore.password ssl.keyStore.passwordPath ssl.keyStore.type ssl.trustStore.location
       ssl.trustStore.password ssl.trustStore.passwordPath ssl.trustStore.type`,
@@ -46,9 +46,9 @@ const applied: readonly KeyGroup[] = [
   },
   {
     keys: 'ssl.protocol ssl.enabledProtocols ssl.ciphersuites ssl.quorum.protocol ssl.quorum.enabledProtocols ssl.quorum.ciphersuites',
-    why: '[TLS 1.2 and 1.3](#versions-and-cipher-suites)',
+    why: 'only TLS 1.2 and 1.3, with the suites of Node',
   },
-  { keys: 'sslQuorum portUnification', why: 'TLS between the servers, and [the move to it](#moving-servers-to-tls-without-a-stop)' },
+  { keys: 'sslQuorum portUnification', why: '[TLS between the servers](security.md#between-servers)' },
   {
     keys: `ssl.quorum.keyStore.location ssl.quorum.keyStore.password ssl.quorum.keyStore.passwordPath ssl.quorum.keyStore.type
       ssl.quorum.trustStore.location ssl.quorum.trustStore.password ssl.quorum.trustStore.passwordPath ssl.quorum.trustStore.type`,
@@ -61,7 +61,7 @@ const applied: readonly KeyGroup[] = [
   {
     keys: `quorum.auth.enableSasl quorum.auth.learnerRequireSasl quorum.auth.serverRequireSasl quorum.auth.kerberos.servicePrincipal
       quorum.auth.learner.saslLoginContext quorum.auth.server.saslLoginContext`,
-    why: '[SASL between the servers](security.md#between-servers)',
+    why: '[SASL between the servers](security.md#sasl-between-servers)',
   },
   {
     keys: 'server.N peerType group.N weight.N quorumListenOnAllIPs',
@@ -69,7 +69,7 @@ const applied: readonly KeyGroup[] = [
   },
   {
     keys: 'reconfigEnabled standaloneEnabled dynamicConfigFile version',
-    why: '[the members can change](reconfiguration.md). The store then overrides `server.N`; `dynamicConfigFile` is read, but never written',
+    why: '[the members can change](reconfiguration.md). `dynamicConfigFile` is read, but never written',
   },
   {
     keys: 'authProvider.N',
@@ -136,7 +136,7 @@ const applied: readonly KeyGroup[] = [
 const own: readonly KeyGroup[] = [
   {
     keys: 'quorate.webSocketPort quorate.webSocketPortAddress quorate.webSocketOrigins',
-    why: 'the [port for WebSocket](client-ports.md#websocket), with the limits of the client port and on its address; origins are separated by commas',
+    why: 'a WebSocket port on the address of the client port. Web pages may connect only from these origins, separated by commas',
   },
   {
     keys: 'quorate.adminUnrestricted',
@@ -147,7 +147,7 @@ const own: readonly KeyGroup[] = [
   { keys: 'quorate.insecurePeers', why: '`true` declares that the network between the servers is trusted' },
   {
     keys: 'quorate.changeReaders.N quorate.historyBytesMin',
-    why: '[the readers of changes](#readers-of-changes) in the subtree with the path `N`, and the length of the log that is kept for them',
+    why: '[the readers of changes](#readers-of-changes), and [their log](../reference/servers.md#the-history-of-changes)',
   },
 ];
 

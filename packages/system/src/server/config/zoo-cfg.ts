@@ -47,6 +47,9 @@ const TICKS_MAX = 10_000;
  * Reads a server's configuration from `zoo.cfg`. In an ensemble, also reads the sid from `myid` in
  * the data directory.
  *
+ * Files may have any line ending. A value in Latin-1 is refused, but a comment may be in it. A
+ * PKCS12 store may have an empty password.
+ *
  * @param read reads `zoo.cfg` and the files that it names. Defaults to the file system.
  * @param java the path of `jaas.conf`, which is always read from the file system, and properties.
  * @throws ZooCfgError that lists every problem with its line and what to do.

@@ -5,6 +5,9 @@
  * Tests import single files too, and must get the same classes as from a package's entry point.
  * So each package has one more entry point, which exports the values of all its files.
  * `stand-ins.json` has a module for each file, which takes that file's values from the build.
+ *
+ * A build lies in `node_modules/.cache/builds`, under a digest of its sources, so it cannot be
+ * stale. One that is unused for a day is removed. Stack traces name the lines of the sources.
  */
 import { statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

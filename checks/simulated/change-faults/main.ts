@@ -8,6 +8,9 @@
  *     --mutants             injects known faults, each of which must be found within 1,000 seeds
  *
  * A campaign of 2,000 seeds or more also fails if one of the rare events has never happened.
+ *
+ * A listing must be the subtree at its cursor. After a restore, a loop must truly continue or end
+ * with an error. No refusal may come without its cause, and no data without a grant.
  */
 import { isDeepStrictEqual, parseArgs } from 'node:util';
 import { command, whole } from '../../harness/command-line.ts';

@@ -1,6 +1,10 @@
 /**
  * Gives each member's client address an index in a TCP connector
  * (docs/decisions/clients-follow-the-ensemble.md).
+ *
+ * A TLS client always speaks TLS, and checks the member's host name. It uses a listed secure port.
+ * Otherwise it uses the connect string's port, if all servers there have the same and it is not
+ * listed as a plain one. With `dns-srv://`, it relies on DNS alone.
  */
 import type { ServerAddress } from '@quorate/client/internal';
 import type { EnsembleConfig } from '@quorate/protocol';

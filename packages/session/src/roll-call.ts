@@ -9,6 +9,11 @@
  *   full time, so servers that live briefly would never end one.
  *
  * Invariant: the stored record never calls a session silent that its server has answered.
+ *
+ * A client that closes its session while no host answers leaves its dead socket behind, so that a
+ * host ends the session. So does a coordinator that gives up its session, once its callbacks have
+ * ended. The sessions of a restored backup get their whole timeout, because a blocked process may
+ * still hold a lock of the directory that was replaced.
  */
 import { assert } from '@quorate/protocol';
 

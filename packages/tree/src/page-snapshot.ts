@@ -18,6 +18,9 @@
  *
  * Whatever follows from these fields is left out, and page-loader.ts computes it. That includes the
  * index of names, so the key of its hash is never stored.
+ *
+ * A tree whose rows are mostly unused is saved by tree-snapshot.ts instead, so that a restart frees
+ * those rows.
  */
 import { JuteWriter, writeAclList, type Zxid } from '@quorate/protocol/internal';
 import { OPEN_ACL } from './acl-cache.js';

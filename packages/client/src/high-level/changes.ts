@@ -4,6 +4,10 @@
  * It asks for a page only when its caller wants an item, so no buffer can overflow. At the end of
  * the history it waits for an event of a recursive watch. The event is only a hint: a client gets
  * none for a znode that it may not read, so the loop also asks after a time.
+ *
+ * The loop syncs once at its start, so a cursor that is ahead of the server is foreign. A listing
+ * takes a cursor, walks the subtree, and applies the changes since then. After a lost connection it
+ * begins again, because a restore may have undone what it has read.
  */
 import { type Cursor, checkOption, checkWhole, formatCursor, parseCursor, ZooKeeperError } from '@quorate/protocol/internal';
 import { type CallOptions, checkPath, signalOf, takes } from '../calls/arguments.js';

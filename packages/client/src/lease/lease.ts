@@ -18,6 +18,10 @@
  *
  * Only one sent request is marked at a time, so that a message costs no more than a comparison.
  * Invariant: `#renewedAt` is the time at which an answered request was sent.
+ *
+ * The lease is checked on a timer, when the signal is read, and before each incoming message,
+ * because a paused process reads its sockets before it runs its timers. Apache's servers let later
+ * calls wait behind a renewal, so a distant follower of theirs calls for a longer timeout.
  */
 import type { Clock, Timer } from '@quorate/ports';
 import { ErrorCode, Xid } from '@quorate/protocol/internal';

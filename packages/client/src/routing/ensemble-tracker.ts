@@ -2,6 +2,11 @@
  * Makes a client follow the members of its ensemble
  * (docs/decisions/clients-follow-the-ensemble.md): updates its rotation, and decides when it moves.
  * A server is named by its index in the connector.
+ *
+ * The client prefers the connect string until a learned address has accepted its session, and the
+ * learned addresses from then on. If all servers of one list have failed, it tries one of the
+ * other. A client that makes no call learns the members after its first ping. If it has reconnected
+ * by an alias, it cannot tell its member, and stays with a removed one until that stops.
  */
 import type { Random } from '@quorate/ports';
 import { type EnsembleConfig, membersOf, type Zxid } from '@quorate/protocol/internal';

@@ -3,6 +3,9 @@
  * (docs/decisions/clients-follow-the-ensemble.md). A server is named by its index in the connector.
  *
  * It moves the client at most once in an epoch, so a leader that fails it is not tried again.
+ *
+ * It asks by `srvr` over separate connections, and moves only to a leader that has reached its
+ * epoch. A session starts up to 0.5 s later if no leader answers and a server is silent.
  */
 import { type Clock, type Random, randomBelow, type Timer } from '@quorate/ports/internal';
 import { epochOf, type Zxid } from '@quorate/protocol/internal';

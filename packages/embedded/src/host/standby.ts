@@ -1,6 +1,10 @@
 /**
  * A guest of `file:` that has no thread. It follows the host from the service's thread, and only
  * says when a thread is needed. It never touches the lock, because the service may block it.
+ *
+ * The guests start their threads in groups, half a second apart. A host that closes tells the first
+ * guest in advance. A guest loads the thread's code soon after its start, because a deployment may
+ * later remove that file.
  */
 
 import { forwardAbort, pause } from '@quorate/client/internal';

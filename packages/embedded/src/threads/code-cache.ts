@@ -2,6 +2,10 @@
  * Keeps the compiled code of a thread's program, if the service has switched Node's compile cache
  * on. That cache holds only modules, and the program is a string. Nothing depends on the file. It
  * may be on another volume than the data, so no server waits for it.
+ *
+ * The file lies in the folder of `NODE_COMPILE_CACHE`, has about 1.5 MB, and may be deleted at any
+ * time. Each release of Quorate and of Node adds one. Without it, a host's start would take about a
+ * quarter longer. If its volume hangs during the write, so does the end of the process.
  */
 import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs';

@@ -1,4 +1,8 @@
-/** The program of the thread that runs the server of `file:`. It has no port, peer or login. */
+/**
+ * The program of the thread that runs the server of `file:`. It has no port, peer or login.
+ *
+ * So a service's bundle has two programs, with 2.4 MB together.
+ */
 import { hostFile } from '../host/file-host.js';
 import { FILE_PURPOSE } from '../host/host-monitor.js';
 import { codeCacheSaver } from './code-cache.js';

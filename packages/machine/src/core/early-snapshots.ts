@@ -2,6 +2,9 @@
  * Decides on the snapshots that come before a segment has its usual weight: to free the servers'
  * memory, or to stay within a quota. A snapshot frees the segment before its own, so it takes two
  * to free the whole log.
+ *
+ * That segment is kept for replicas that are a little behind. It goes early if it outweighs
+ * `segmentBytes` and every replica has read it, or if a quota is used up.
  */
 import { SEGMENT_BYTES } from './znode-rules.js';
 

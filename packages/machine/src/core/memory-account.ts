@@ -1,4 +1,9 @@
-/** Memory accounting for one process, shared by all its replicas. */
+/**
+ * Memory accounting for one process, shared by all its replicas.
+ *
+ * The decision to load and its reservation are one step, because a measurement shows nothing of the
+ * loads that have just begun.
+ */
 
 /** Listeners are notified once a sum has changed by this much. */
 const NOTIFY_BYTES = 256 * 1024;

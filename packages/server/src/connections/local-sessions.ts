@@ -6,6 +6,8 @@
  * If upgrades are enabled, the first ephemeral makes a session global. From `beginUpgrade` on, the
  * leader is responsible for expiring it. This class forgets it when its createSession is applied
  * (`onUpgraded`). If the leader is lost first, the session becomes local again (`revertUpgrades`).
+ *
+ * An upgrade is sent with the request that needs it, so a hand-over loses both or neither.
  */
 import { SessionTracker } from '@quorate/session';
 

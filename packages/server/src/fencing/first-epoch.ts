@@ -1,6 +1,10 @@
 /**
  * Chooses the epoch in which a new or restored store begins, so that its zxids exceed those of the
  * store that it replaces (docs/decisions/fencing-tokens.md).
+ *
+ * A restore takes the epoch of the present time, or the store's own if that is greater. It adds
+ * 256, and 16 times the square root of the data's age in seconds. etcd's `--bump-revision` has the
+ * same purpose.
  */
 import { EPOCH_MAX, epochOf, joinPath, type Zxid } from '@quorate/protocol/internal';
 import type { DataTree, NodeHandle } from '@quorate/tree';

@@ -8,6 +8,9 @@
  *
  * Invariants: tokens ascend with zxids, and no token is greater than its zxid. So a process that
  * takes the zxid itself is ordered after all tokens before it.
+ *
+ * The znode `/zookeeper/fencing` keeps the offsets of 256 epochs. A coordinator watches it, so a
+ * lock needs no further round trip.
  */
 import { assert, decodeUtf8, encodeUtf8, epochOf, type Zxid } from '@quorate/protocol/internal';
 import { clockToken, RESTORE_EPOCHS_MIN } from './first-epoch.js';

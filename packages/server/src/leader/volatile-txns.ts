@@ -4,6 +4,11 @@
  *
  * A power loss ends all clients of that server. A txn is *volatile* if it changes only what the end
  * of their sessions removes anyway, and hands out no number but its zxid.
+ *
+ * Everything else is flushed, with all txns before it. That includes sequential znodes and the txns
+ * of sessions, whose numbers must never be used again, and every 256th txn. The log is flushed
+ * before a snapshot or a manifest becomes valid. If only the process dies, the next host finds a
+ * volatile txn in the system's cache. A backup may have locks that the store has lost.
  */
 
 import { CONTAINER_OWNER, CreateMode, counterOf, type MultiOp, OpCode, type Zxid } from '@quorate/protocol/internal';

@@ -1,4 +1,10 @@
-/** Turns txns of the log into a page of changes (docs/decisions/changes.md). */
+/**
+ * Turns txns of the log into a page of changes (docs/decisions/changes.md).
+ *
+ * A page ends with the cursor at which its scan has ended, so progress never overtakes a change. It
+ * has no session id and no ACL. The answer is OTHER_HISTORY unless the log has the cursor's zxid
+ * with the cursor's time. Two virtual ensembles with one `startDate` can pass for each other.
+ */
 import {
   type ChangeOf,
   type ChangesPage,

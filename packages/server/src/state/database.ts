@@ -94,7 +94,7 @@ export class Database {
     this.#disagreements = Number.POSITIVE_INFINITY;
   }
 
-  /** Fills in the ephemerals of a closeSession txn that does not list them. */
+  /** Fills in the ephemerals of a closeSession txn. A leader omits a list that is too long. */
   complete<T extends { readonly header: TxnHeader; readonly txn: Txn }>(decoded: T): T {
     const { header, txn } = decoded;
     if (txn.type !== OpCode.closeSession || txn.paths !== null) return decoded;

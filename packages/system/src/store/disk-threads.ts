@@ -8,6 +8,10 @@
  * has not closed itself, even if that number belongs to another file by then. A disk thread within
  * such a worker inherits that:
  * https://nodejs.org/api/worker_threads.html#new-workerfilename-options
+ *
+ * Busy stores add up to 4 threads. A queue that stands still for 10 ms adds another, up to 32, and
+ * a spare one ends after 10 s. If Node cannot start a thread, its pool takes over after a warning.
+ * The thread of `file:` and `join` does not track its files, so they stay open if it crashes.
  */
 import { isMainThread } from 'node:worker_threads';
 import { isBunOrDeno, nextTick, realClock, type Timer } from '@quorate/ports/internal';

@@ -1,4 +1,10 @@
-/** A directory of the file system as a `Disk`. */
+/**
+ * A directory of the file system as a `Disk`.
+ *
+ * On Linux, files are created and removed through the directory's descriptor, so a directory that
+ * is moved cannot misdirect a change. An append makes one trip to a disk thread for its check,
+ * write, flush and note. A `Disk` that wraps this one sees separate calls, and each is a trip.
+ */
 import * as fs from 'node:fs';
 import { join, resolve } from 'node:path';
 import { callbackify, promisify } from 'node:util';

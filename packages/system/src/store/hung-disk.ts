@@ -1,6 +1,9 @@
 /**
  * Stops without a disk that does not answer. A call of the file system cannot be cancelled, and
  * Node joins every thread before it exits. So only a signal ends a process with a call that hangs.
+ *
+ * The time for which the process is frozen does not count in a wait. The kernel may keep even a
+ * killed process until its device answers.
  */
 import { write } from 'node:fs';
 import { endsWithinRunning } from '@quorate/client/internal';

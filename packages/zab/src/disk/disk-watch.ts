@@ -7,6 +7,9 @@
  *   all disks are slow, or if every quorum needs it.
  *
  * Safety depends on neither verdict.
+ *
+ * A server reports its slow disk by an observer's empty vote, which every transport carries. The
+ * leader does not depend on these reports, because it also watches the ACKs.
  */
 import { membersOf, type Zxid } from '@quorate/protocol/internal';
 import type { Limits } from '../limits.js';

@@ -6,6 +6,10 @@
  *
  * With a user's store nothing is trimmed before a snapshot, because its reads may fail or crawl.
  * The simulator overrules that by setting `recentLogBytes`.
+ *
+ * After each 4 MiB the driver reports `logGrown`, and the core drops older txns that it has
+ * delivered. It remembers the last zxid of each dropped epoch, so a deposed leader still gets
+ * TRUNC. A leader trims nothing while a learner receives its history.
  */
 import { type Limits, recentLogBytesOf } from '../limits.js';
 import type { Peer } from '../peer.js';

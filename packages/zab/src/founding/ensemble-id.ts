@@ -1,6 +1,9 @@
 /**
  * An ensemble id is a name plus a founding id, which the first leader appends: shop#5f0a61c2d3e4.
  * Either part may be missing.
+ *
+ * The leader proposes txns only after a quorum has stored the founding id. A server without txns
+ * adopts that of the leader which it follows.
  */
 import { crc32, encodeUtf8 } from '@quorate/protocol/internal';
 

@@ -12,6 +12,9 @@
  * - A voter has returned without its store. It has forgotten its promises, so it counts again only
  *   in an epoch that a quorum of other servers promised after its return. In a dynamic ensemble,
  *   this applies to every server that joins without a mark.
+ *
+ * The learners keep their clients, whose requests wait. A server that connects meanwhile has to
+ * wait too, so that its history cannot make the leader step down.
  */
 import { assert, type Zxid } from '@quorate/protocol';
 import { standBackBriefly } from '../election/penalties.js';

@@ -10,6 +10,8 @@
  * is not late until as many bytes have come back in txns.
  *
  * Times are in checks, as for disks. Safety does not depend on the verdict.
+ *
+ * While txns arrive, a SYNC is sent every 3 s at the default tick.
  */
 import type { Zxid } from '@quorate/protocol';
 import { HANG_CHECKS, STALL_CHECKS } from '../disk/checks.js';

@@ -5,6 +5,9 @@
  * The learner acts only when the leader's history arrives, because a leader may still step down for
  * its ACKEPOCH. It then leaves, and has its own history saved. From then on it asks for a snapshot.
  * It keeps no record across a crash: its history is still unchanged, so it finds the loss again.
+ *
+ * It stays out only while saving fails. Its whole log is saved, because the txns after its last
+ * known commit may have been acknowledged too.
  */
 import { formatZxid, makeZxid, type Zxid } from '@quorate/protocol/internal';
 import { hasApacheVoter } from '../apache-policy.js';

@@ -5,6 +5,8 @@
  * The clients reach it through its `listen` port, and have the same rights there. Meanwhile the log
  * and a coordinator's `health.reason` say `the disk of … is slow or hangs`. They also say so if a
  * write to `instance.json` takes 10 s. A bootstrap needs the disks of all founders.
+ *
+ * The stand-in is asked once a tick whether it serves. It passes nothing on, so no loop can form.
  */
 import type { Config, Server } from '@quorate/server';
 import { linkObstacleOf } from '@quorate/zab/internal';

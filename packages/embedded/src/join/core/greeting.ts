@@ -1,4 +1,9 @@
-/** The first message in each direction of a connection between instances. */
+/**
+ * The first message in each direction of a connection between instances.
+ *
+ * Once a member has answered at every known address, an instance sends a tenth as many greetings.
+ * The leader notices a failure by Zab's heartbeats, and a new process greets by itself.
+ */
 import type { DiskSpace } from '@quorate/server/internal';
 import { IDENTITY, type Identity, isId } from './identity.js';
 import { type Check, isBoolean, isCount, isString, listOf, oneOf, optional, parsed, recordOf, type Shape } from './shape.js';

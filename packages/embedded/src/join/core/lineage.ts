@@ -4,6 +4,9 @@
  *
  * A copy cannot be detected while it cannot reach the ensemble. The proof that an ensemble has the
  * last commit of a store reaches back 32 epochs.
+ *
+ * A recovery abandons the old ensemble. Greetings list the abandoned ones, so a voter that returns
+ * learns that it is outdated.
  */
 import { epochOf } from '@quorate/protocol';
 import type { Server } from '@quorate/server';

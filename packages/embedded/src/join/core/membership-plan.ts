@@ -15,6 +15,9 @@
  *
  * "Lately" means in the last 600 ticks, as far as the current leader knows. Such a member gets a
  * vote only to replace a voter or to make three voters, and only if no other observer can.
+ *
+ * Ages are compared by the order of admission, which needs no clock and is the same for
+ * every leader. An instance is admitted with an empty store, so a reused sid is safe.
  */
 
 import { SID_MAX } from '@quorate/protocol/internal';

@@ -1,6 +1,9 @@
 /**
  * Knows if a process of the service takes zxids for fencing tokens: a program without
  * a coordinator (docs/decisions/fencing-tokens.md).
+ *
+ * The leader sets the tokens' offset to 0 before such a process can write, because its greeting
+ * arrives before it opens a channel of Zab.
  */
 import { membersOf } from '@quorate/protocol/internal';
 import type { Config } from '@quorate/server';

@@ -2,6 +2,10 @@
  * A caller of a machine (docs/decisions/callers.md). It has a session and numbers its commands as a
  * replica does, so the log applies them once and in order. But it reads no entry: a replica tells
  * it what the ledger has for its session.
+ *
+ * A query is an entry too, so it sees every completed command. Only the coordinator's queues have
+ * queries. After each new connection the caller asks before it sends, because servers that have
+ * gone back may have given its session's number to another. It also asks after five idle minutes.
  */
 import { Backlog, type Clock, type Random, type Timer } from '@quorate/ports/internal';
 import { concatBytes } from '@quorate/protocol/internal';

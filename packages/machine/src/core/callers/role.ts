@@ -1,4 +1,10 @@
-/** The roles of a process that calls a machine, and the events between them. */
+/**
+ * The roles of a process that calls a machine, and the events between them.
+ *
+ * A process holds the ephemeral `stand-in` only while it opens or closes its replica. So one that
+ * hangs later blocks nobody, and two do not step down for each other. A caller of `openCaller`
+ * never steps down, because a replica keeps monitors alive and takes results of any size.
+ */
 
 export type Role =
   /** It holds no state. The replica of another process answers its calls. */

@@ -1,4 +1,9 @@
-/** Refuses a call with `ifAvailable` without a write, if this instance's replica can tell. */
+/**
+ * Refuses a call with `ifAvailable` without a write, if this instance's replica can tell.
+ *
+ * A start is never taken back, so even a replica that lags can tell that a rate is used up. That
+ * does not hold for `atOnce`.
+ */
 import { fullRoom, isSpentUntil, type Refusal, retryAfterMs } from './machine/refusals.js';
 import type { Demand, LimiterState } from './machine/state.js';
 import { lastReading } from './rate-window.js';

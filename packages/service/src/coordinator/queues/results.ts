@@ -1,4 +1,9 @@
-/** The way of a task's result from its worker to the calls of `run` that wait for it. */
+/**
+ * The way of a task's result from its worker to the calls of `run` that wait for it.
+ *
+ * If a call begins to wait while the report of a success is on its way, the machine keeps the run
+ * open, and asks the worker for the result.
+ */
 import { type StandardSchema, unlessAborted, validate, withSignals } from '@quorate/client/internal';
 import { Backlog } from '@quorate/ports/internal';
 import { formatSessionId } from '@quorate/protocol/internal';

@@ -2,6 +2,8 @@
  * A reliable byte stream over datagrams that may be lost, duplicated or reordered. Segments are
  * numbered, acknowledged cumulatively and retransmitted. The window is fixed and there is no
  * congestion control, so it suits a few servers in one network, not the internet.
+ *
+ * It has no authentication.
  */
 import { Duplex } from 'node:stream';
 import type { Clock, Timer } from '@quorate/ports';

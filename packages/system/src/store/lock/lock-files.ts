@@ -1,4 +1,9 @@
-/** The files of the locks in one directory, as they are now and not as a mount has cached them. */
+/**
+ * The files of the locks in one directory, as they are now and not as a mount has cached them.
+ *
+ * Linux's NFS client checks a directory when it is opened, and FUSE looks a name up again before it
+ * creates a link. So a look opens the directory, and makes a `link` call that always fails.
+ */
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ignoringErrors } from '../../ignoring-errors.js';

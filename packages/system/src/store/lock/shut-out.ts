@@ -5,6 +5,10 @@
  * within `LOCK_TRUST_MS`. So the next holder waits for longer than that. But a write may have been
  * under way, and can arrive at any later time. So each file that a store changes in place is
  * replaced by a copy, and such a write goes to a file that has no name any more.
+ *
+ * The file `.lock-taken` exists during these steps, and a holder that finds it repeats them. If the
+ * silent holder continues, its store fails: a separate server ends, and a host tries for the lock
+ * again.
  */
 import { constants, readdirSync, renameSync } from 'node:fs';
 import { chown, copyFile, stat } from 'node:fs/promises';

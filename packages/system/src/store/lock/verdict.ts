@@ -3,6 +3,11 @@
  *
  * A kernel finds a listener by the inode that it has in memory. Another kernel, or another mount of
  * the same folder, has another such inode, and refuses the connection although the holder lives.
+ *
+ * A refusal proves a death if there is no note and this side is direct, if the note names this
+ * kernel and mount, or if it names a pid of this container that is gone. On macOS every holder
+ * leaves a note, and its pid must be gone too. The socket of a frozen holder queues about 500
+ * connections. On Linux, further ones fail with another error, so it still counts as alive.
  */
 
 /** The way in which a process sees a directory. Each string is a digest. */

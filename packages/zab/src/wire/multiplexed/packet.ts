@@ -1,4 +1,11 @@
-/** The packets in which `multiplexed` carries its channels. */
+/**
+ * The packets in which `multiplexed` carries its channels.
+ *
+ * Two answers to one OPEN do not prove two listeners, because a repeated OPEN can reach a restarted
+ * server. So the opener sends a PROBE, which each end answers by a CLOSE with its random id. It
+ * warns only if two ids come back twice. No end sends to its own address, because a medium may lack
+ * that route.
+ */
 import { JuteReader, type JuteWriter, ProtocolError } from '@quorate/protocol';
 
 /** `QMX`, and the version of this format. */

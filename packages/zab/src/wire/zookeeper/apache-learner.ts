@@ -10,6 +10,9 @@
  *
  * A quorum may still lack these txns. No client sees them, because UPTODATE is never sent
  * (docs/decisions/a-history-for-apaches.md).
+ *
+ * The transfer may take any time, because each piece that the connection takes counts as a
+ * heartbeat. After the last one, the follower has initLimit to store the snapshot.
  */
 import { JuteReader, JuteWriter, makeZxid, ProtocolError, type Zxid } from '@quorate/protocol';
 import type { Run } from '../../log.js';

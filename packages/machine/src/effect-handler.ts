@@ -8,7 +8,11 @@ import type { Handler } from './core/replica/dispatcher.js';
 export interface EffectContext {
   /** The name of this effect among all. It is the same in every attempt, at every replica. */
   readonly id: string;
-  /** Aborts if another replica may take over, or this one stops. The effect is then repeated. */
+  /**
+   * Aborts if another replica may take over, or this one stops. The effect is then repeated. A
+   * replica that is cut off aborts it before anybody takes over, but a frozen process only when it
+   * runs again.
+   */
   readonly signal: AbortSignal;
   /** The number of this attempt at this replica, from 1. */
   readonly attempt: number;

@@ -20,6 +20,10 @@ export interface CommandContext {
  * The whole context of a command. It adds functions for timers, monitors and effects, which copy
  * their arguments. If the command throws, its calls of these functions are discarded.
  *
+ * Each timer, monitor and waiting effect counts toward `stateBytesMax`, with about 100 bytes plus
+ * its argument. Once any context declares an effect, `handle` accepts only declared ones. Declare
+ * `undefined` for a command or an effect without an argument.
+ *
  * @typeParam Later the argument of each command that `after` and `monitor` may name.
  * @typeParam Effects the argument of each effect. `handle` gets its types from here too.
  *
@@ -32,7 +36,12 @@ export interface ActingContext<Later = Undeclared, Effects = Undeclared> extends
    * replica gets a new id at each start.
    */
   readonly replica: string | undefined;
-  /** Sets a timer, which applies a command once, and not before `now + delayMs`. */
+  /**
+   * Sets a timer, which applies a command once, and not before `now + delayMs`. Timers fire in the
+   * order of their times, and before other commands with the same `now`. If over 1,000 are due
+   * together, other commands can run between them. Waiting costs no writes. A due timer needs an
+   * entry in the log, so it is late by about the time of one command.
+   */
   readonly after: After<Later>;
   /** Sets a monitor, which applies a command once the submitting replica is gone. */
   readonly monitor: Monitor<Later>;

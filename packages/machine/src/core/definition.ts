@@ -5,7 +5,10 @@ import type { Pending } from './pending.js';
 /** The commands of a machine, by name. Each changes the state in place and returns its result. */
 export type Commands<State, Context = CommandContext> = Readonly<Record<string, (state: State, args: never, context: Context) => unknown>>;
 
-/** Turns a state into bytes and back. Equal states must give equal pieces. */
+/**
+ * Turns a state into bytes and back. Equal states must give equal pieces. `decode` runs in one
+ * step, without a pause.
+ */
 export interface StateCodec<State> {
   /** Yields the state in pieces. The state does not change until the last one is read. */
   encode(state: State): Iterable<Uint8Array>;
@@ -66,7 +69,10 @@ type Testable<C> = {
 export interface MachineDefinition<State, C, Previous, Name extends string = string> {
   /** The name under which replicas recognize each other and their stored data. */
   readonly name: string;
-  /** A whole number from 1. Raise it whenever a command is added or changed. Default: 1. */
+  /**
+   * A whole number from 1. Raise it whenever a command is added or changed. Default: 1. A command
+   * that is added without that fails with VERSION_PENDING until all replicas have it.
+   */
   readonly version?: number | undefined;
   /**
    * A whole number from 0. Raise it with the repair of a command that has made replicas diverge.
@@ -78,11 +84,20 @@ export interface MachineDefinition<State, C, Previous, Name extends string = str
   readonly commands: C & Readonly<Record<Name, unknown>> & Acting<NoInfer<State>, Name> & NoInfer<Synchronous<C>> & NoInfer<Truthful<C>>;
   /** The codec for a state that is more than plain data, `Map`, `Set`, `Date` and bytes. */
   readonly codec?: StateCodec<NoInfer<State>> | undefined;
-  /** The version before this one. A replica runs it until all replicas have this one. */
+  /**
+   * The version before this one. A replica runs it until all replicas have this one. When this one
+   * begins, a snapshot is stored at once, so the next deployment needs no `previous`. On Zab, each
+   * replica stores its own. Through a client they share one, and the version waits for a killed
+   * replica until its session expires.
+   */
   readonly previous?: Machine<Previous> | undefined;
   /**
    * Converts the state of `previous`. It must be deterministic. If it declares the second
    * parameter, it can also change the timers, monitors and effects that wait. Default: no change.
+   *
+   * An upgraded replica tries it on a copy first, and stops if it throws. When the version begins,
+   * calls wait until the state is copied and migrated. A handler that is running goes on, so an
+   * effect may be handled in its old form and in its new one, even at the same time.
    */
   readonly migrate?: ((previous: NoInfer<Previous>, pending: Pending) => NoInfer<State>) | undefined;
 }
@@ -101,6 +116,29 @@ const KEYS = ['name', 'version', 'correction', 'initial', 'commands', 'codec', '
 
 /**
  * Defines a replicated state machine.
+ *
+ * A command is a plain function, which a test can call with `now`, `random`, `index`, and the other
+ * parts of the context that it uses. It must not put an object of its module into the state and
+ * then change it, because both copies of the state would share that object.
+ *
+ * The state, arguments and results may hold:
+ *
+ * - primitives except symbols, also `-0`, `NaN`, lone surrogates and boxed values;
+ * - plain objects at any depth, also without a prototype, or with one that is data;
+ * - arrays, with holes and named properties;
+ * - `Map`, `Set`, `Date`, `RegExp` and the standard errors, with their own properties;
+ * - typed arrays, `Buffer`, `DataView` and `ArrayBuffer`, without named properties.
+ *
+ * Subclasses of `Error`, `SharedArrayBuffer`, and classes such as `URL` are refused. An object that
+ * occurs twice stays one, and counts once, except in the argument of `submit`. A string counts each
+ * time. Only a snapshot keeps an object frozen or sealed, and a read-only property always becomes
+ * writable.
+ *
+ * In the state, views of one buffer go on sharing it, and keep all of it. So store a `slice`, and
+ * not a `subarray`. Anywhere else, a view gets its own bytes. Of a `Buffer`, or a view in one of
+ * Node's pools, only its own bytes are kept, and the rest comes back as zeros. Every buffer of
+ * 8,192 bytes counts as a pool, so leave `Buffer.poolSize` unchanged on Bun and Deno. In what
+ * `initial` and `migrate` return, views that must share bytes need an `ArrayBuffer` of your own.
  *
  * @throws TypeError if a part of the definition is missing, unknown or `async`.
  *

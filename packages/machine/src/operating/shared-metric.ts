@@ -3,7 +3,11 @@
  * takes any object that has `get` and `reset`, so this package runs without the library.
  */
 
-/** The part of a `Registry` of prom-client that a replica uses. */
+/**
+ * The part of a `Registry` of prom-client that a replica uses. Replicas can share one, and leave it
+ * when they stop. If their labels are equal, their calls and snapshots are added up, and each gauge
+ * shows the worst value.
+ */
 export interface MetricsRegistry {
   registerMetric(metric: never): void;
   getSingleMetric(name: string): unknown;

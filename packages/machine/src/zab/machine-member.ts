@@ -25,6 +25,7 @@ export interface MemberStatus extends MachineStatus {
 /**
  * A replica that is itself a member of a Zab ensemble, on any `Transport`, `Storage` and `Clock`.
  * It starts when it is constructed. With a virtual clock and a seeded `random` it is deterministic.
+ * It reports the error that stops it only in `ended`.
  *
  * @example
  * const voters = [1, 2, 3];
@@ -93,7 +94,9 @@ export class MachineMember<State = unknown, C = unknown> extends MachineReplica<
 
   /**
    * Adds and removes voters in one step, and resolves with the new voters. A removed replica may
-   * then be stopped. Any replica accepts the call. Repeating it changes nothing.
+   * then be stopped. Any replica accepts the call. Repeating it changes nothing. It waits until
+   * every added replica follows the leader, and a majority of the new voters is up. Until then, an
+   * added replica takes calls, but has no vote.
    *
    * @throws MachineError TIMEOUT, which says what the leader waits for.
    */

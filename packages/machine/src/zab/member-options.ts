@@ -10,13 +10,21 @@ export interface MemberSettings {
   readonly sid: Sid;
   /** False to forbid an empty store to take part in founding the machine. Default: true. */
   readonly autocreate?: boolean | undefined;
-  /** The file of a backup with which an empty store takes part in founding the machine. */
+  /**
+   * The file of a backup with which an empty store takes part in founding the machine. One replica
+   * with it is enough, and of different backups the newest is used. A replica that has data does
+   * not read it. One that has lost its store reads it, and then gets the state of the running
+   * machine.
+   */
   readonly restore?: string | undefined;
   /** The unit of Zab's timeouts, in milliseconds. Default: 500. */
   readonly tickTimeMs?: number | undefined;
   /** Ticks that catching up with a leader may go without progress. Default: 10. */
   readonly initLimit?: number | undefined;
-  /** Ticks of silence after which a replica counts as gone. Default: 5. */
+  /**
+   * Ticks of silence after which a replica counts as gone. Default: 5. A command or a garbage
+   * collection must take far less than that time.
+   */
   readonly syncLimit?: number | undefined;
   /** The most entries of the log between two snapshots. By default their size decides. */
   readonly snapshotEvery?: number | undefined;

@@ -7,7 +7,17 @@ import type { CurrentClient } from './clients.js';
 import { checkArguments, clientsOf, type OpenMachineOptions, openZnodeReplica } from './open-machine.js';
 import { ZnodeCaller } from './znode-caller.js';
 
-/** An object that submits commands as a replica does, but holds no state. */
+/**
+ * An object that submits commands as a replica does, but holds no state.
+ *
+ * A call takes two writes, the command and the answer, which the calls of one turn share. An idle
+ * caller writes nothing, not even a sign of life. So a monitor that its command sets fires after
+ * `goneAfterMs`, or when the caller closes. A caller has no metrics.
+ *
+ * A caller learns of the state's size with each answer, so STATE_TOO_LARGE may begin or end one
+ * call late. If the servers go back, commands on their way may fail with OUTCOME_LOST. If a hard
+ * quota refuses its entries for about 15 s, it stops with FAILED.
+ */
 export interface MachineCaller<C = unknown> extends Pick<MachineReplica<unknown, C>, 'submit' | 'close' | 'ended'>, AsyncDisposable {
   /** True if no replica has answered, so that this caller has become one. */
   readonly isReplica: boolean;
@@ -17,6 +27,15 @@ export interface MachineCaller<C = unknown> extends Pick<MachineReplica<unknown,
  * Opens a caller of the machine at a path, and resolves when a replica has answered it. If no
  * replica is alive, one caller becomes a replica, with these options. With `standIn: false` this
  * caller never does, and its calls fail after `timeoutMs` instead.
+ *
+ * An answer is late if it takes much longer than the caller's own write, and always after half a
+ * second. The caller then asks all replicas, and stays with the fastest. One caller becomes a
+ * replica once the delays add up to 2 s for each replica, and 1 s more for each 16 MiB of state. It
+ * stays one until it is closed, answers the others, and handles no effects.
+ *
+ * If that replica cannot be opened, another caller tries. The first stops with the error, unless
+ * there are silent replicas to wait for. If a process hangs while it opens the replica, the other
+ * callers wait until its session ends.
  *
  * @throws as `openMachine`.
  * @example

@@ -20,7 +20,8 @@ import { readStore } from '../store/read-store.js';
 
 /**
  * Reads the state in a backup, or in the `dataDir` of a replica. It changes and locks nothing, and
- * handles no effect. The last commands of a directory may never have been acknowledged.
+ * handles no effect. The last commands of a directory may never have been acknowledged. It may also
+ * lack the newest.
  *
  * @throws TypeError if an argument is invalid.
  * @throws MachineError WRONG_MACHINE, WRONG_VERSION, or FAILED if the files cannot be read.

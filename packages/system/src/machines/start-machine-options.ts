@@ -39,7 +39,10 @@ export interface StartMachineOptions extends MachineOptions, MemberSettings {
   readonly bindHost?: string | undefined;
   /** A registry of prom-client or `@prometheus-io/client` that gets the metrics. */
   readonly registry?: MetricsRegistry | undefined;
-  /** The logger. Without one, failures and long waits become process warnings. */
+  /**
+   * The logger. Without one, failures and long waits become process warnings. A wait for a leader
+   * is long after ten seconds.
+   */
   readonly logger?: Logger | undefined;
 }
 
@@ -48,7 +51,10 @@ const OF_A_PORT = ['secret', 'tls', 'insecurePeers', 'bindHost'] as const;
 
 /** The options of a replica whose peers are on your own network. */
 export interface MediumMachineOptions extends Omit<StartMachineOptions, 'peers' | 'secret' | 'tls' | 'insecurePeers' | 'bindHost'> {
-  /** Your network. The replica then opens no port. */
+  /**
+   * Your network. The replica then opens no port. It listens once it has its directory. A `send`
+   * that fails is logged, at most once a minute for each cause.
+   */
   readonly medium: EnsembleMedium;
   /** The sid of each replica, this one included. At the first start they are the voters. */
   readonly peers: readonly Sid[];

@@ -26,6 +26,9 @@ export function startMachine<State, C>(
  * waiting for the others then. Calls wait with it, and so does `ready`. With `medium`, it opens no
  * port.
  *
+ * Its memory holds two copies of the state and the log since the last snapshot, and the encoded
+ * state while a snapshot is made or sent. It has no port for metrics or administration.
+ *
  * @throws TypeError if the machine or an option is invalid.
  * @throws ListenError if the port cannot be opened.
  * @throws MachineError if the directory is in use, holds other data, or needs another version.

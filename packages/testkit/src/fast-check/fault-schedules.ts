@@ -13,9 +13,17 @@ export interface FaultSchedulesOptions {
   readonly withinMs?: number | undefined;
   /** True to draw `loseDisk` too, without naming it in `only`; false if absent. */
   readonly losesDisks?: boolean | undefined;
-  /** True to draw `restoreStore` and `replaceStore` too, in the same way; false if absent. */
+  /**
+   * True to draw `restoreStore` and `replaceStore` too, in the same way; false if absent. After
+   * them, the properties of Zab are not checked, and a picture still shows the lost writes. A
+   * session survives only if another client's writes bring the servers to the zxid that it has
+   * seen. The option `machine` refuses both.
+   */
   readonly goesBack?: boolean | undefined;
-  /** True to draw `stallDisk` too, in the same way; false if absent. */
+  /**
+   * True to draw `stallDisk` too, in the same way; false if absent. Half of the stalls last until
+   * the run winds down.
+   */
   readonly stallsDisks?: boolean | undefined;
   /** The types of faults to draw; all others if absent. */
   readonly only?: readonly Fault['type'][] | undefined;

@@ -16,6 +16,8 @@ type Passed = Pick<FaultRun, 'schedule' | 'unreached'>;
 /**
  * Runs programs, a transport or a machine in a simulated ensemble, in virtual time, under one
  * schedule or under many that are drawn from an arbitrary. A run that violates a rule is shrunk.
+ * Shrinking ignores any `filter` of the arbitrary. A failed run is repeated, and the error says if
+ * the two differ. `random` returns the same numbers in every run.
  *
  * @returns the last run.
  * @throws ViolationError with the shrunk run as code; TypeError for invalid arguments; Error if

@@ -29,7 +29,8 @@ export type ServerFault =
   | { readonly type: 'slowDisk'; readonly server: ServerTarget; readonly factor: number; readonly forMs?: number }
   /**
    * Each flush, read of the log or snapshot hangs, while the server runs on. With `delayMs`, it
-   * takes that much longer instead. `operation` is 'flush' if absent.
+   * takes that much longer instead. `operation` is 'flush' if absent. In a run with this fault, the
+   * times for a degraded disk are a fifth of the real ones.
    */
   | {
       readonly type: 'stallDisk';

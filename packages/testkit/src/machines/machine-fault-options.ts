@@ -16,22 +16,40 @@ export interface MachineFaultOptions<State = unknown, C = unknown> extends Pick<
   readonly previousCommands?: CommandArbitraries<Record<string, (state: never, args: unknown) => unknown>, NoInfer<State>> | undefined;
   /** The calls of every run, as a `ViolationError` prints them. */
   readonly calls?: readonly MachineCall[] | undefined;
-  /** A rule for the state and what waits, after each command. False or a throw breaks it. */
+  /**
+   * A rule for the state and what waits, after each command. False or a throw breaks it. Monitors
+   * are among the `timers`. An effect waits until a handler has returned for it, and may lack its
+   * `id` here.
+   */
   readonly invariant?: ((state: Readonly<NoInfer<State>>, pending: Readonly<Pending>) => unknown) | undefined;
   /**
    * With `'zab'`, each server is a replica, as with `startMachine`. With `'client'`, the programs
    * `r1`, `r2` and `r3` are replicas, as with `openMachine`. Default: `'zab'`.
    */
   readonly through?: 'zab' | 'client' | undefined;
-  /** True if each replica runs `machine.previous` until its first restart; false if absent. */
+  /**
+   * True if each replica runs `machine.previous` until its first restart; false if absent.
+   *
+   * Unless `calls` is given, a restart of each replica is added to the schedule, and 50 commands
+   * follow once the new version has begun. The `invariant` applies only to the new version. The run
+   * fails if a timer or a monitor waits for a command that it lacks. An error of the engine in the
+   * old version causes only a warning. The order and the arguments of effects that pass through
+   * `migrate` are not checked.
+   */
   readonly upgrade?: boolean | undefined;
-  /** Handlers of effects, by name. The kit makes some of their calls slow, and some fail. */
+  /**
+   * Handlers of effects, by name. The kit makes some of their calls slow, and some fail. Each run
+   * is a new machine, whose effects may have the ids of an earlier run.
+   */
   readonly handlers?: Handlers<EffectsOf<NoInfer<C>>> | undefined;
   /** How many times faster than the faults the commands' `now` and timers run; 1 if absent. */
   readonly timeScale?: number | undefined;
   /** The virtual time for which each run of a command keeps its process busy; 0 if absent. */
   readonly commandMs?: number | undefined;
-  /** The options of each replica. A function is called at each start; both numbers begin at 1. */
+  /**
+   * The options of each replica. A function is called at each start; both numbers begin at 1.
+   * `goneAfterMs` is 2,000 if absent, and `timeScale` scales none of them.
+   */
   readonly replicaOptions?:
     | MachineOptions
     | ((process: { readonly replica: number; readonly start: number }) => MachineOptions)

@@ -32,7 +32,10 @@ export interface TestReplicas<State = unknown, C = unknown> extends AsyncDisposa
   readonly clock: Clock;
   /** The replica that leads; undefined during an election. */
   readonly leader: Sid | undefined;
-  /** The commands, versions, timers, monitors, effects and faults that the test has not reached. */
+  /**
+   * The commands, versions, timers, monitors, effects and faults that the test has not reached. It
+   * knows no branches of a command, so it cannot name a timer that was never set.
+   */
   readonly unreached: readonly string[];
   /** Returns a replica that is up. A restart makes a new object. */
   replica(sid: Sid): MachineMember<State, C>;
@@ -68,6 +71,15 @@ export interface VirtualReplicas<State = unknown, C = unknown> extends TestRepli
 
 /**
  * Starts the replicas of a machine in memory and in real time, and resolves when all are ready.
+ *
+ * As under `underFaults`, each command is first tried twice on copies of the state, with very
+ * different values of `Date` and `Math.random`. Those tries set no timer and emit nothing. States
+ * are compared by their enumerable fields, so make a cache that your codec omits `#private`.
+ * `follow` and stale reads are checked only for `ReadOnly`.
+ *
+ * Only `underFaults` and `replay` check what must have happened at the end of a run. They run no
+ * query of yours. All their runs share the variables of your module, and if that changes a second
+ * run, its failure is not shrunk.
  *
  * @throws TypeError if the machine or an option is invalid.
  *

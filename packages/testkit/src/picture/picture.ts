@@ -6,6 +6,16 @@ import { VIEWER_SCRIPT, VIEWER_STYLE } from './generated-viewer.js';
 /**
  * Returns a self-contained HTML page that shows a run. The page makes no network request.
  *
+ * The run may be that of `underFaults`, the error of a transport's suite, or a result of `simulate`
+ * or `runSimulated` with `record: true`. The page has only the first 20,000 heartbeat events. Its
+ * tree is rebuilt from the committed writes, so it does not show a server that has applied one
+ * wrongly. The tree omits ACLs and the built-in znodes, and shows only data that is text of at most
+ * 60 bytes.
+ *
+ * For `simulate`, "Copy as test" gives a file for `node --test`, which needs the same version of
+ * Quorate. Copy any `wrapStorage`, `wrapTransport` or `onLiveness` into it. A picture of a suite or
+ * of `runSimulated` has no such button.
+ *
  * @throws TypeError if the run was not recorded.
  */
 export function picture(run: Recorded): string {

@@ -6,7 +6,15 @@ import { ContractError } from '../monitors/contract-error.js';
 import { nextTurn } from '../scenario/next-turn.js';
 import { type RunOptions, type SuiteWorld, Trial, type TrialOptions } from './trial.js';
 
-/** The two functions that vitest, node:test, Jest and Bun all have. */
+/**
+ * The two functions that vitest, node:test, Jest and Bun all have.
+ *
+ * A test that needs more than its world has is skipped. Jest and Bun cannot skip a test that has
+ * begun, so there it passes with a warning.
+ *
+ * The time limit of a test is ten minutes, and for each run a minute and the given `timeoutMs`. A
+ * wrapper around `test` must pass it on, or a limit of its own.
+ */
 export interface TestRunner {
   describe(name: string, body: () => void): void;
   /** @param timeLimitMs the test's time limit. node:test ignores it, and has none by default. */

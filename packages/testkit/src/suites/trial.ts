@@ -9,11 +9,22 @@ import { runMicrotasks } from './waiting.js';
 
 /** A world that does its own waiting and cleaning up. */
 export interface ContractWorld {
-  /** Lets time pass until `holds` returns true. Throws if it never does. */
+  /**
+   * Lets time pass until `holds` returns true. Throws if it never does. The suite ends the wait
+   * after a minute without progress, or a longer `timeoutMs`.
+   */
   until(holds: () => boolean): Promise<void | object>;
-  /** Waits until everything in flight has arrived. */
+  /**
+   * Waits until everything in flight has arrived. If absent, 10 ms of real or 100 ms of virtual
+   * time.
+   */
   settle(): Promise<void | object>;
-  /** Releases the world's resources at the end of a run. A promise is awaited. */
+  /**
+   * Releases the world's resources at the end of a run. A promise is awaited.
+   *
+   * In the last test, no timer may repeat for over five times `timeoutMs` afterwards. A pending
+   * `setTimeout` of over 1.5 s causes only a warning, and sockets are not seen.
+   */
   close(): void | Promise<void | object>;
 }
 
@@ -26,7 +37,11 @@ export interface SuiteWorld extends Partial<ContractWorld> {
 export interface TrialOptions {
   /** The seed of the first run; 1 if absent. */
   readonly seed?: number;
-  /** The longest wait for progress. If absent, a minute of virtual or 3,000 ms of real time. */
+  /**
+   * The longest wait for progress. If absent, a minute of virtual or 3,000 ms of real time. A call
+   * with much data gets a multiple of it. Real servers, clients and the functions of the world get
+   * 30 s more.
+   */
   readonly timeoutMs?: number;
 }
 

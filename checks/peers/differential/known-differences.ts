@@ -1,6 +1,6 @@
 /**
  * The differences that docs/reference/compatibility.md lists, each with code that recognises and
- * removes it.
+ * removes it. The comment above a row says why Quorate differs.
  *
  * An entry removes only what its row describes; the rest is still compared. Entries are applied in
  * order: those that remove messages come before those that pair messages by position.
@@ -59,6 +59,8 @@ export interface KnownDifference {
 
 export const KNOWN: readonly KnownDifference[] = [
   {
+    // The empty path is invalid by ZooKeeper's own rules; Apache exposes its internal key for the
+    // root.
     row: 'getData, exists, getChildren, getACL, getAllChildrenNumber, setWatches of the empty path, also in a multiRead',
     after: 'reset',
     explain(pair, { step, actor }) {
@@ -68,6 +70,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // As in 3.9.2, CVE-2024-23944.
     row: 'an event about a znode that the watcher may not read, also from setWatches',
     after: 'none',
     explain({ theirs, ours }, { mayRead }) {
@@ -88,6 +91,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // The same events, but an order that can be relied on.
     row: "events of a session's end that removes several ephemerals",
     after: 'none',
     explain(pair, { step }) {
@@ -107,6 +111,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // As in 3.9.2, ZOOKEEPER-2590: a Stat leaks information.
     row: 'exists of a znode that the client may not read',
     after: 'reset',
     explain(pair, { step, actor, mayRead }) {
@@ -115,6 +120,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // ZOOKEEPER-2623: a client must not hang, or bring down the ensemble.
     row: '`check` outside a multi',
     after: 'write',
     explain({ theirs, ours }, { step, actor }) {
@@ -124,6 +130,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // As in 3.9; clients can read both forms, because the type says which one it is.
     row: 'create2 within a multi',
     after: 'none',
     explain: (pair) =>
@@ -133,6 +140,7 @@ export const KNOWN: readonly KnownDifference[] = [
       }),
   },
   {
+    // As for a flag that does not exist, in both servers.
     row: 'a multi with a create whose flag is one with TTL (5, 6)',
     after: 'write',
     explain(pair, { step, actor }) {
@@ -142,11 +150,13 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // As in 3.9, ZOOKEEPER-4466.
     row: 'watches of several modes of one client at one path',
     after: 'reset',
     explain: (pair, { actor, watches }) => (watches.isMixed(actor) ? pair : undefined),
   },
   {
+    // The request asks about the client's own watches.
     row: 'checkWatches at a path where another client has a watch',
     after: 'none',
     explain(pair, { step, actor, watches }) {
@@ -155,6 +165,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // The question makes sense: addWatch takes such a path, in both servers.
     row: 'checkWatches of a path that does not begin with a slash',
     after: 'none',
     explain(pair, { step, actor }) {
@@ -163,6 +174,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // As in 3.9, which has separate types for the watches of addWatch.
     row: 'checkWatches and removeWatches of the types CHILDREN and DATA where there is a watch of addWatch',
     after: 'reset',
     explain(pair, { step, actor, had }) {
@@ -173,6 +185,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // As in 3.9.
     row: 'checkWatches and removeWatches of the types PERSISTENT (4) and PERSISTENT_RECURSIVE (5)',
     after: 'reset',
     explain(pair, { step, actor }) {
@@ -182,6 +195,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // The server has lost its state, so no other server can know the session.
     row: 'a session that the only server does not know, of a client that has seen more than the server has',
     after: 'none',
     explain({ theirs, ours }, { actor, asksOnlyServerForUnknownSession }) {
@@ -193,6 +207,8 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // The client has left that connection, and neither server ever delivers SESSION_MOVED to a
+    // client.
     row: 'a session that has gone on at another server; its old connection',
     after: 'none',
     explain({ theirs, ours }, { actor }) {
@@ -216,6 +232,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // Only servers may send these.
     row: 'deleteContainer, createSession from a client',
     after: 'write',
     explain(pair, { step, actor }) {
@@ -225,21 +242,25 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // The ids are the same.
     row: '`auth` in an ACL, with several ids proved',
     after: 'none',
     explain: (pair) => mapMessages(pair, (theirs, ours) => inOneOrder(theirs, ours, 'acl')),
   },
   {
+    // The same paths, but an order that can be relied on.
     row: 'getEphemerals',
     after: 'none',
     explain: (pair) => mapMessages(pair, (theirs, ours) => inOneOrder(theirs, ours, 'ephemerals')),
   },
   {
+    // The ids are the same.
     row: 'whoAmI, with several ids proved',
     after: 'none',
     explain: (pair) => mapMessages(pair, (theirs, ours) => inOneOrder(theirs, ours, 'clientInfo')),
   },
   {
+    // A client keeps the greatest zxid that it has seen, and ignores 0.
     row: 'the zxid in the header of its reply',
     after: 'none',
     explain(pair, { step, actor }) {
@@ -250,6 +271,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // One answer for one failure.
     row: 'addauth that cannot be read',
     after: 'none',
     explain(pair, { step, actor }) {
@@ -260,6 +282,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // A stranger must not cut a client off.
     row: 'a handshake for a live session with a wrong password',
     after: 'none',
     explain({ theirs, ours }, { step }) {
@@ -274,6 +297,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // Every other reply has the last zxid applied.
     row: 'the zxid in the header of that reply',
     after: 'none',
     explain(pair, { actor }) {
@@ -285,6 +309,8 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // The transaction also reaches a server that was cut off meanwhile, whoever leads by then. That
+    // server then closes the connection that the client has left.
     row: 'a session that goes on at another server; the zxid',
     after: 'none',
     explain(pair, { actor }) {
@@ -295,6 +321,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // Every other reply has the last zxid applied.
     row: 'the zxid in the answer to sasl (102)',
     after: 'none',
     explain(pair, { step, actor }) {
@@ -303,6 +330,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // A reply has the xid of its request.
     row: 'a ping under another xid than −2',
     after: 'write',
     explain(pair, { step, actor }) {
@@ -313,6 +341,7 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
+    // As in 3.9.
     row: 'the zxid in the header of an event',
     after: 'none',
     explain: (pair) =>
@@ -321,6 +350,7 @@ export const KNOWN: readonly KnownDifference[] = [
       ),
   },
   {
+    // An unreadable request should not cause work for a quorum.
     row: 'a request whose body cannot be read',
     after: 'write',
     explain(pair, { step, actor }) {
@@ -338,52 +368,92 @@ const NOT_TOGETHER = 'only requests that both servers answer in order are pipeli
 const NOT_AT_THREE = 'it is sent only to a standalone Apache server, which answers as we do';
 const NOT_CUT_OFF = 'a history has neither local sessions nor a server that has lost the others';
 
-/** The rows that no generated history can reach, each with the reason. */
+/** The rows that no generated history can reach, each with the reason why none can. */
 export const NOT_GENERATED: ReadonlyMap<string, string> = new Map([
+  // Quorate's client renews its lease in this way, and its reads stay local.
   ['a sync with the xid of a ping', 'a generated sync has a positive xid'],
+  // Most elections take less than a tick, and clients stay where they are.
   ['a server that has lost its leader', 'no server is lost while a history is played'],
+  // Operation and flag contradict each other.
   ['createContainer with the flag of another mode', 'a generated createContainer has the flag CONTAINER'],
+  // As for createTTL alone, in both servers.
   ['createTTL, within a multi, with a flag without TTL', 'a generated createTTL has a flag with TTL'],
+  // Quorate needs no such property: TTL znodes reserve the server id 255, and no server has that
+  // server id here.
   ['createTTL where `zookeeper.extendedTypesEnabled` is not set', 'Apache is started with it'],
+  // An answer with an error has no body.
   ['a multiRead of nothing but a write', 'a generated multiRead holds reads'],
+  // Requests are checked against everything before them.
   [
     'a multi, or requests under way at once, below a hard limit',
     'one operation is in flight, and a generated multi has one change where limits are',
   ],
+  // No valid limit was set.
   ['limits that cannot be read (`zookeeper_limits`)', 'generated limits can be read'],
+  // One client must not bring down the ensemble.
   ['stats that cannot be read (`zookeeper_stats`), when what they count changes', 'the Apache server would crash'],
+  // One client must not bring down the ensemble, and the root has no quota.
   ['a znode `zookeeper_limits` directly below `/zookeeper/quota`', 'the Apache server would crash'],
+  // They are part of the state that all servers share.
   ['stats after a restart', 'no server is restarted'],
+  // The clients of a port with TLS have such ids.
   ['the scheme `x509` in an ACL', 'histories name ids of the other schemes'],
   ['a request of more than 1,048,575 bytes (`jute.maxbuffer`)', 'generated requests are shorter'],
+  // Every server must be able to read it, also after a restart.
   ['a transaction that is larger than its request, because the ACL `auth` stands for many ids', 'a generated client has proved few ids'],
+  // These ids are sent along with each write of that connection.
   ['ids that one connection has proved, of more than 64 KiB', 'a generated client has proved few ids'],
+  // A list that is too long for one reply can be read and deleted.
   ['the opcode 0x51520001 (`getChildrenPage`: children in pages)', 'histories have the opcodes of ZooKeeper'],
+  // The dashboard needs these virtual znodes.
   ['getData and delete at some missing paths below `/zookeeper/quorate`', 'generated paths have other names'],
+  // The reply buffer of a client is limited.
   ['a list of children, or values of a multiRead, of more than 60 MiB', 'generated trees are smaller'],
+  // As in 3.9.5.
   ['an IPv6 address, or a network of IPv6, in an ACL of the scheme `ip`', 'histories name IPv4 addresses'],
+  // The client should get the kind of znode that it asked for.
   ['create or create2 with the flag CONTAINER (4)', 'the answers are the same; a container goes when it is empty, long after a history'],
+  // Requests are checked against everything before them.
   ['a setACL and, directly behind it on the same connection, a request that the new ACL forbids', NOT_TOGETHER],
+  // An absent list holds nothing.
   ['lists in setWatches and setWatches2 that are null', 'generated requests hold what their records can hold'],
+  // Replies come in the order of the requests.
   ['addauth while requests of the same connection are under way', NOT_TOGETHER],
+  // Passwords that differ must not become equal.
   ['a digest password that is not UTF-8', 'proofs are text'],
+  // No ACL could contain that name.
   ['a digest user that is not UTF-8', 'proofs are text'],
+  // The session is over.
   ['requests behind a closeSession on the same connection', NOT_TOGETHER],
+  // As for a create alone, in both servers.
   ['an ephemeral in a multi of a local session that may not be upgraded', NOT_CUT_OFF],
+  // Reads need no global session.
   ['a new session at a read-only server, without local sessions', NOT_CUT_OFF],
+  // A server that is cut off cannot know what has become of a session.
   ['a session that the read-only server does not know, with local sessions', NOT_CUT_OFF],
+  // What is read must not be undone later.
   ['the state that a read-only server shows', NOT_CUT_OFF],
+  // Only servers may send it.
   ['deleteContainer at a read-only server', NOT_CUT_OFF],
+  // No server gives out such a zxid; Quorate's zxids are exact up to that epoch.
   [
     '`lastZxidSeen` or `relativeZxid` that is negative and neither −1 nor −2⁶³, or of an epoch above 2²¹ − 1',
     'our own codec, which sends them, has no such zxid',
   ],
+  // Replies come in the order of the requests.
   ['requests with an unknown opcode behind others under way', NOT_TOGETHER],
+  // One client must not bring down the ensemble.
   ['a reconfig whose body cannot be read, at an ensemble', NOT_AT_THREE],
+  // Until a transaction records the members, each server answers from its own file.
   ['the content and version of `/zookeeper/config`, at an ensemble', NOT_AT_THREE],
+  // Only data and that id may be null. A null id is read as empty, because kazoo sends `auth:` that
+  // way.
   ['a string that is null, but for the id of an ACL', 'generated requests hold what their records can hold'],
+  // Only −1 is null.
   ['a list of ACLs whose count is below −1', 'generated requests hold what their records can hold'],
+  // Every server encodes the string again, and must get the same bytes.
   ['a string that is not UTF-8', 'generated requests hold what their records can hold'],
+  // Every client sends and expects UTF-8; no znode's path can hold one.
   [
     "a character above U+FFFF in an answer (the path of sync, an event of setWatches, an ACL's id)",
     'the answer of Apache cannot be decoded',

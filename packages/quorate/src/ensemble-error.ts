@@ -10,15 +10,18 @@ export type EnsembleErrorCode =
   | 'OWN_TRANSPORT'
   /** The ensemble uses custom stores, so it cannot wipe them. */
   | 'OWN_STORAGE'
-  /** The call needs a serving leader, and there is none. */
+  /** The call needs a serving leader, and there is none. Wait for `ensemble.ready()`. */
   | 'NO_LEADER'
-  /** No other server can lead at present. */
+  /** No other server can lead at present. Wait for `ensemble.ready({ server })`. */
   | 'NO_SUCCESSOR'
   /** The requested members or weights break a rule that the message names. */
   | 'BAD_CONFIG'
-  /** Too many voters of the requested configuration are down. */
+  /** Too many voters of the requested configuration are down. Restart them first. */
   | 'NO_QUORUM'
-  /** Too few stores are formatted for a quorum. The others are new, or were lost. */
+  /**
+   * Too few stores are formatted for a quorum. The others are new, or were lost. For a new
+   * ensemble, mark the stores.
+   */
   | 'NOT_FOUNDED'
   /** A server has failed permanently; `cause` says why. */
   | 'SERVER_FAILED'

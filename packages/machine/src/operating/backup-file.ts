@@ -6,6 +6,10 @@
  *     double  the time of the backup, in milliseconds since the Unix epoch
  *     bytes   a snapshot of the machine
  *     int     CRC-32 of everything before it
+ *
+ * Numbers are big-endian. After a restore on Zab, the backup is the store's snapshot. Its zxid has
+ * epoch 0, and the backup's time in seconds as its counter. After a restore into znodes, it is the
+ * snapshot named `1+restore+CRC`, and the machine begins with segment 1.
  */
 
 import { throwIfAborted } from '@quorate/client/internal';

@@ -1,4 +1,14 @@
-/** The txns and the snapshots of a machine on Zab (docs/reference/data-formats.md). */
+/**
+ * The txns and the snapshots of a machine on Zab (docs/reference/data-formats.md).
+ *
+ * A txn is one of these:
+ *
+ * - the byte `e1`, the time as a float64, and an entry
+ * - `e2`, and `[format, configuration]`
+ * - `e3`, which changes nothing. The bytes after it are ignored.
+ *
+ * A snapshot is a section with `[format, configuration]`, and then the machine's snapshot.
+ */
 import { concatBytes, formatConfig } from '@quorate/protocol/internal';
 import { type Config, readConfig, type Snapshot } from '@quorate/zab/internal';
 import { MachineError } from '../core/machine-error.js';

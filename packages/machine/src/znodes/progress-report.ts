@@ -4,6 +4,11 @@
  *
  * Every replica hears of each report. So only the first few replicas report all their progress. The
  * others say once a segment that they keep up, and report an entry only while they lag.
+ *
+ * A report is JSON, and is written about once a second. It has the `segment` and `entry` up to
+ * which the log is applied, the `version` in force, and the version of the replica's `code`. A
+ * replica after the first three writes `keepsUp: true` in place of its `entry`, and the dashboard
+ * shows it at the end of the log.
  */
 import type { Timer } from '@quorate/ports';
 import { joinPath } from '@quorate/protocol';

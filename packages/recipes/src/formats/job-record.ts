@@ -3,6 +3,10 @@
  * (docs/reference/data-formats.md).
  *
  * A clock that is far ahead moves the record into the future. A *correction* moves it back.
+ *
+ * A `schedule` is a cron expression, `@every 90000ms`, or `@at 2030-01-07T14:00:00.000Z`. A
+ * `timeZone` is an IANA name, or an offset like `+05:30`. A record of release 0.3.0 lacks the
+ * fields from `skips` on, and the job works without them.
  */
 import { type Failure, fieldsOf, type InstanceId } from './fields.js';
 

@@ -26,7 +26,10 @@ export type RecipeErrorCode =
   /** The znode's data are not in the recipe's format, or the schema rejects them. */
   | 'INVALID_DATA';
 
-/** The reason why a wait has timed out. The names are stable. */
+/**
+ * The reason why a wait has timed out. The names are stable. The client asks the servers for it in
+ * the last 500 ms of the wait, or in the second half of a shorter wait.
+ */
 export type TimeoutReason =
   /** Other clients hold the lock, the permits or the leadership. `holders` names them. */
   | 'HELD'

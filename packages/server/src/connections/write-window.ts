@@ -10,6 +10,12 @@
  * `QUEUE_MS` more. A write is admitted while the window is below its limit, so a write of any size
  * can go. Ports that have been refused take turns, round-robin.
  *
+ * The window protects other clients if the link carries the largest write within 0.8 s, which is 10
+ * Mbit/s for 1 MB. It does not if small writes already fill the link. Nor does it protect an
+ * uploader, whose lease is renewed behind its own writes, which still succeed. A burst needs about
+ * a dozen round trips, so 25 MB at a follower that is 250 ms away can cost the uploaders their
+ * locks. A session timeout of 30 s is enough there.
+ *
  * Invariants, which packages/server/test/write-window.test.ts checks after each step of random
  * traffic, by `invariants()`:
  *

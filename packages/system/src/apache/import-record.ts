@@ -1,6 +1,10 @@
 /**
  * Records what an import has read, so that no server serves the store after Apache ZooKeeper has
  * taken further writes.
+ *
+ * The note has the last `zxid` of the import, and its `timeMs`. Without the note, Apache's files in
+ * the same directory are compared with the start of the ensemble's history, or else with the age of
+ * `manifest-a`.
  */
 import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';

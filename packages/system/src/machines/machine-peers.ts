@@ -2,6 +2,9 @@
  * The byte channels between the replicas of a machine. Each replica listens on one port.
  * A replica that connects first sends an introduction: its sid and its address
  * (docs/reference/data-formats.md). So the others can connect to a replica that is new to them.
+ *
+ * The introduction is `QMC`, the byte 1, the sid, the length of the address in one byte, and the
+ * address. Frames follow.
  */
 import { realClock } from '@quorate/ports';
 import { SID_MAX } from '@quorate/protocol/internal';

@@ -1,6 +1,15 @@
 /**
  * The small files beside a store, by which one start of a server informs the next. A release
  * ignores those that it does not know (docs/reference/data-formats.md).
+ *
+ * - `former-voters`: the voters of restored or imported data, or `survivors` and those that have
+ *   abandoned the others.
+ * - `abandon-voters-spent`: the voters of the last start, if it had `--abandon-voters`.
+ * - `founded-by-order`: `true` after `initialize` or `--abandon-voters`, and otherwise `false`.
+ *   Without the file, a store counts as `true` from epoch 256, because abandoning voters skips that
+ *   many.
+ * - `split-found`: empty. A split has stopped the server.
+ * - `imported-from-apache`: the JSON of an `ImportRecord`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

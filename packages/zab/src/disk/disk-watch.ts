@@ -10,6 +10,10 @@
  *
  * A server reports its slow disk by an observer's empty vote, which every transport carries. The
  * leader does not depend on these reports, because it also watches the ACKs.
+ *
+ * A disk that is steadily near the limit stays sick for ten minutes at a time. Once a server serves
+ * again, `may-stop` counts on it at most 4 s later. A sick server takes in 16 MiB of unwritten
+ * data, or what has arrived before the verdict if that is more.
  */
 import { membersOf, type Zxid } from '@quorate/protocol/internal';
 import type { Limits } from '../limits.js';

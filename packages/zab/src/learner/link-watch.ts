@@ -12,6 +12,10 @@
  * Times are in checks, as for disks. Safety does not depend on the verdict.
  *
  * While txns arrive, a SYNC is sent every 3 s at the default tick.
+ *
+ * With the default tick, a learner may trail by 2.5 s. It gets up to 10 s if it is an observer, if
+ * the quorum itself commits slowly, or while it passes its clients' uploads on. The verdict needs a
+ * commit to get through, so it comes later if one batch of writes occupies the link for seconds.
  */
 import type { Zxid } from '@quorate/protocol';
 import { HANG_CHECKS, STALL_CHECKS } from '../disk/checks.js';

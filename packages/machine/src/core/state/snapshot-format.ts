@@ -2,6 +2,8 @@
  * The bytes of a snapshot (docs/reference/data-formats.md): three sections, which hold the header,
  * the ledger and the state. A section is pieces, each after its length as an int32, and then the
  * length −1.
+ *
+ * The header is `[format, name, version, hasCodec]`.
  */
 import { concatBytes, JuteReader, JuteWriter } from '@quorate/protocol/internal';
 import { MachineError } from '../machine-error.js';

@@ -3,6 +3,9 @@
  *
  * It decides nothing. It is made by merging records of the job, in any order and as often as any
  * instance likes.
+ *
+ * Consecutive paused ranges are merged, so the range in the record may be a part of the last range
+ * here.
  */
 import {
   fieldsOf,

@@ -1,4 +1,20 @@
-/** The orders that a queue takes from the dashboard (docs/reference/data-formats.md). */
+/**
+ * The orders that a queue takes from the dashboard (docs/reference/data-formats.md).
+ *
+ * - `pause` and `resume` have no fields.
+ * - `retry`, `remove` and `cancel` with an `id` change that task. With a `stamp`, they do nothing
+ *   if the reporter sees the task with another one.
+ * - `retry` and `remove` with a `state` change its oldest tasks: `count` of them, or up to 1,000
+ *   that have entered it up to the number `through`.
+ * - `find` has an `id`, and perhaps `isWhole` and the stamp that was last `seen`. The answer has
+ *   the `task`, with all its data if `isWhole` is true. If the task has left, `end` may be
+ *   `succeeded` or `dropped`.
+ * - `list` has a `state` and an `offset`. The answer has up to 20 `tasks`, in the order of
+ *   `summary/STATE`.
+ *
+ * A `retry` with a `stamp` also lets a waiter named `dashboard-NUMBER` wait for the task. The queue
+ * then keeps the task's result for ten minutes, and `find` learns its end from that.
+ */
 import { pause } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 import { checkOneOf, checkString, checkWhole } from '@quorate/protocol/internal';

@@ -1,4 +1,12 @@
-/** Carries out the orders of the dashboard (docs/reference/data-formats.md). */
+/**
+ * Carries out the orders of the dashboard (docs/reference/data-formats.md).
+ *
+ * The txn that creates an order checks that `reporter` exists. The reporter ignores an order that
+ * is older than that znode. It claims any other by raising the order's version from 0 to 1, and
+ * later writes the answer into the order's znode: `changed`, or `error`. Only one claim can
+ * succeed, so an order is carried out at most once. It is never carried out if its sender has
+ * deleted it before the claim.
+ */
 
 import { type CallOptions, type Client, type ClientLogger, unless, type WatchOptions } from '@quorate/client/internal';
 import { joinPath, type Stat } from '@quorate/protocol';

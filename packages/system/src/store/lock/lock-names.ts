@@ -2,6 +2,16 @@
  * The files of a lock (docs/reference/data-formats.md). Those beside the socket are empty. A name
  * is never read half-written, and needs no free block. They begin with a dot, which sets them apart
  * from the sockets.
+ *
+ * A store, the directory of an instance and `local` each have a lock:
+ *
+ * - `lock-N`: the holder's socket.
+ * - `.lock-N.held.MOUNT.FOLDER.PIDS.PID.FD`: the holder's note. It has digests of its mount, of the
+ *   directory's inode and of its pid namespace, then its pid and its descriptor of the directory.
+ * - `.lock-N.question.ID`, `.lock-N.asked`: a question to the holder, and the sign that there are
+ *   questions.
+ * - `.lock-N.scratch.ID`: a temporary file.
+ * - `.lock-taken`: a silent holder is not yet shut out.
  */
 import { randomBytes } from 'node:crypto';
 import type { View } from './verdict.js';

@@ -9,7 +9,7 @@ const REWRITES: readonly (readonly [before: RegExp, after: string])[] = [
   ],
   // The page on installing.
   [
-    /(?<=\.) Quorate is not in the public registry yet, so build its tarball([^]*?)(You now have [^]*?## From a tarball\n\n)/,
+    /(?<=\.) Quorate is not in the public registry yet, so build its tarball([^]*?)(You now have [^]*?## From a tarball or from git\n\n)/,
     '\n\n```sh\nnpm install quorate\n```\n\n$2To install without a registry, build the tarball$1',
   ],
   // The READMEs of the primitives.

@@ -8,6 +8,10 @@
  *                      this check runs on a Node that Quorate does not support
  *     --tarball FILE   a tarball that is built already
  *
+ * Without `--short` it runs the README's examples, `file:` with 20 kills, `node:cluster`,
+ * `{ join }`, three durable servers, a machine, backups, restores and every command. `may-stop`
+ * runs without TCP keep-alive, with which Wine fails.
+ *
  * Wine is more lenient than Windows. packages/node/test/windows-files.test.ts has the strict rules.
  */
 import assert from 'node:assert/strict';

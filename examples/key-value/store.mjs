@@ -70,6 +70,9 @@ export class Store {
   /**
    * Resolves once a quorum has the value on disk. After a rejection it may still be written.
    *
+   * If a client repeats a rejected write, both copies may be applied, with another write between
+   * them. If that matters, let clients choose the ids, and keep recent ones in the state.
+   *
    * @param {string} key
    * @param {string} value
    */
@@ -80,6 +83,9 @@ export class Store {
   /**
    * Returns a value that includes every write which any server has acknowledged before this call.
    *
+   * Any server may be behind, and a leader may have been replaced without knowing it. So it syncs
+   * first, which writes nothing to disk.
+   *
    * @param {string} key
    */
   async get(key) {
@@ -89,6 +95,9 @@ export class Store {
 
   /**
    * Adds a voter, or removes it if there is no address. Call it on the leader until it resolves.
+   *
+   * It keeps nothing between calls, so a change also completes if the leader dies or removes
+   * itself.
    *
    * @param {number} sid
    * @param {Members[number] | undefined} address

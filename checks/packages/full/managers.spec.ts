@@ -53,12 +53,14 @@ interface Line {
   readonly command: string;
 }
 
-/** Returns the rows of the page's tables of commands. */
+/** Returns the commands in the page's table. */
 function documentedLines(): readonly Line[] {
   const page = readFileSync(join(ROOT, 'docs/installing.md'), 'utf8');
-  const lines = [...page.matchAll(/^\| ([^|]+) \| `([^`]+)` \|$/gm)].map(
-    ([, manager = '', command = '']): Line => ({ manager, command, source: command.includes('URL') ? 'a git URL' : 'a tarball' }),
-  );
+  const rows = [...page.matchAll(/^\| ([^|]+) \| `([^`]+)` \| (?:`([^`]+)`|–) \|$/gm)];
+  const lines = rows.flatMap(([, manager = '', command = '', fromGit]): Line[] => {
+    const fromTarball: Line = { manager, command, source: 'a tarball' };
+    return fromGit === undefined ? [fromTarball] : [fromTarball, { manager, command: fromGit, source: 'a git URL' }];
+  });
   const withTarball = lines.filter(({ source }) => source === 'a tarball').map(({ manager }) => manager);
   assert.deepEqual(withTarball, Object.keys(MANAGERS), 'the page has a tarball command for each package manager');
   return lines;

@@ -394,6 +394,10 @@ export class Client extends SessionHolder {
    *
    * The servers must grant the subtree's history by their option `changeReaders`.
    *
+   * The changes of a znode that the client may not read can come 5 s late. While the server reads
+   * its disk for a loop, the client's other calls wait, for at most 1.5 s or a quarter of the
+   * session timeout for each loop.
+   *
    * @throws ZooKeeperError BAD_ARGUMENTS at the call, if `path` is not valid or is in `/zookeeper`.
    * @throws TypeError at the call, if `after` is no cursor.
    * @throws ChangesError in the loop, if no server has the next change.

@@ -66,6 +66,9 @@ export interface EnsembleOptions extends ChosenOptions {
   /**
    * Your own network, on which the servers reach each other and take the clients of
    * `mediumConnector`. Its errors become warnings of the process.
+   *
+   * Unless you choose the tick, `initLimit` is 100 and `syncLimit` is 50. `partition` and `heal`
+   * work as usual, and the clients of `ensemble.connect()` do not use the medium.
    */
   readonly medium?: EnsembleMedium | undefined;
   /**

@@ -42,6 +42,8 @@ export interface TrackedSession<Owner> {
  * The sessions that a leader watches over. `Owner` is the type that names the connection of a
  * session.
  *
+ * A time that is no number throws a `TypeError`. So does an id like `7` in the place of `7n`.
+ *
  * @example
  * const sessions = new SessionTracker(1_000); // the tick, in milliseconds
  * sessions.open(7n, 4_000, 0); // the id, the timeout, the time
@@ -185,6 +187,8 @@ export class SessionTracker<Owner = number> {
    * Detects a stall of the caller. After more than two ticks without a call, all timeouts restart.
    * If a session stays silent, later stalls add only their length. Otherwise a process that stalls
    * regularly would never release the locks of a dead client.
+   *
+   * If every call comes after more than two ticks, no session expires.
    */
   look(nowMs: number): void {
     checkTime(nowMs);

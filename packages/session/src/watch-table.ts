@@ -49,6 +49,8 @@ export interface WatchFiring<W> {
  * The watches of one server. `W` is the type that names a connection. Watchers are compared like
  * the keys of a `Map`.
  *
+ * An unknown kind of watch or of change throws a `TypeError`.
+ *
  * @example
  * const watches = new WatchTable<string>();
  * watches.add('child', '/workers', 'ann');

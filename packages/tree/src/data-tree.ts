@@ -412,6 +412,9 @@ export class DataTree {
    * Applies the next txn. `onChange` is called for every change of a znode, also for each one
    * within a multi. If it throws, its first error is thrown after the whole txn is applied.
    *
+   * A gap in the zxids is not noticed. A name with half of a UTF-16 pair does not fit the tree.
+   * `onChange` must not call `apply`, `snapshot` or `serialize`, which throw there.
+   *
    * @throws TypeError if a field has the wrong type. The tree is then unchanged.
    * @throws InvariantError if the txn does not fit the tree. If it has changed a znode by then, the
    * tree refuses all further txns and snapshots.

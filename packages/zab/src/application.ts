@@ -37,6 +37,9 @@ export interface Application {
    * that `snapshot` returned, but they may be split differently. An Apache leader sends its own
    * format, which begins with the header of its snapshot files.
    *
+   * With `copyBytes`, pieces below 2 MiB are split alike on every replica, and a larger one may be
+   * cut at any byte. A smaller piece of a multiple of 64 KiB counts as one with the next.
+   *
    * @param zxid the last txn that the snapshot includes.
    */
   restore(pieces: readonly Uint8Array[], zxid: Zxid): NoPromise;
@@ -53,7 +56,10 @@ export interface Application {
   onRevalidate?(from: Sid, payload: Uint8Array): void;
   /** Returns the payload of a learner's reply to a heartbeat. By default the reply is empty. */
   heartbeat?(): Uint8Array;
-  /** Receives, on the leader, the payload of a learner's reply to a heartbeat. */
+  /**
+   * Receives, on the leader, the payload of a learner's reply to a heartbeat. An empty reply causes
+   * no call.
+   */
   onHeartbeat?(from: Sid, payload: Uint8Array): void;
   /**
    * Completes `Replica.sync(tag)`: this server has delivered every txn that was committed anywhere
@@ -71,6 +77,9 @@ export interface Application {
  * An application's part in changing the members. A configuration is one of its txns, and its
  * snapshots keep the last one. The first such txn must repeat the configuration in force. Any later
  * one must wait for `Replica.isChanging` and `Replica.isQuorumReady`. The driver checks all that.
+ *
+ * The driver also gives each new snapshot to `inSnapshot`. Of lazy snapshots it checks only the
+ * first after a restore or a change of members, because all pieces must be in memory for that.
  */
 export interface Reconfiguration extends ConfigReader {
   /**
@@ -120,6 +129,8 @@ export interface Status {
    * Present while this server does not serve because its storage, or its link to the leader, is
    * much slower than that of a quorum. Send its clients to another server. It still delivers txns
    * as it stores them, and serves again once it keeps up.
+   *
+   * It probes its store by calling `saveCurrentEpoch` with the same epoch again.
    */
   readonly sick?: true;
 }

@@ -17,6 +17,8 @@ import type { Message, Notification } from './messages.js';
  * Messages are immutable plain data: numbers, strings, booleans, arrays and `Uint8Array`. Pass them
  * by reference, through `structuredClone`, or through any codec that preserves these types. Each
  * array that `send` gets is a copy with an `ArrayBuffer` of its own, so you may transfer it.
+ *
+ * A method must return before the transport calls a handler.
  */
 export interface Transport {
   /**

@@ -38,6 +38,8 @@ export type WebSocketConstructor = new (url: string) => WebSocketLike;
 export interface WebsocketConnectorOptions {
   /**
    * The class of the WebSockets; that of the platform when absent, which Node has from version 22.
+   *
+   * Without one, pass the class of the package `ws`.
    */
   readonly WebSocket?: WebSocketConstructor | undefined;
   /**

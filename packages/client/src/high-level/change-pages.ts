@@ -33,7 +33,9 @@ export class ChangesError extends Error {
   /**
    * - `TOO_OLD`: no server that answers has a log that reaches back to the cursor.
    * - `OTHER_HISTORY`: the ensemble was restored or replaced since the cursor was made.
-   * - `UNREADABLE`: no server can read its log, or the effect of a transaction is unknown.
+   * - `UNREADABLE`: no server can read its log, or the effect of a transaction is unknown. That
+   *   is so if Apache's leader has made it, or if it has ended a session with megabytes of
+   *   ephemerals.
    * - `UNSUPPORTED`: the server is Apache's, or an older release.
    * - `TOO_MANY_NODES`: the listing has more znodes than `nodesMax`.
    */

@@ -36,7 +36,10 @@ export interface ChangesOptions extends Pick<CallOptions, 'signal'> {
 
 /** One transaction's changes in a subtree, or the listing of that subtree. */
 export interface ChangesItem {
-  /** The place after this item. It is valid in every session and at every server. */
+  /**
+   * The place after this item. It is valid in every session and at every server. Use it with the
+   * same path.
+   */
   readonly cursor: string;
   /** The changes in their order. An item without any only advances the cursor. */
   readonly changes: readonly Change[];

@@ -10,6 +10,8 @@ export interface KerberosTarget {
   /**
    * The principal of the servers; `zookeeper/_HOST` by default. `_HOST` stands for the host in the
    * connect string, in lower case. Without `@REALM`, the realm is that of the client.
+   *
+   * The host may also come from an SRV record or from the ensemble's configuration.
    */
   readonly serverPrincipal?: string | undefined;
 }
@@ -19,6 +21,10 @@ export interface KerberosTarget {
  *
  * A value may contain `${user.home}`, `${user.name}`, `${user.dir}`, `${java.io.tmpdir}` and
  * `${/}`. A mistake is reported with its line.
+ *
+ * A `Krb5LoginModule` means Kerberos, with `principal`, `useKeyTab`, `keyTab`, `useTicketCache` and
+ * `ticketCache`. Its other options change nothing, and nobody is asked for a password. Any other
+ * module means DIGEST-MD5, with `username` and `password`.
  */
 export interface JaasLogin extends KerberosTarget {
   /** The path of the file. */

@@ -15,6 +15,8 @@ export interface DigestLogin {
  * replaced at most once a second, and kept while the KDC gives no others. Requests to the KDC run
  * one at a time in Node's thread pool, and an exit waits for the current one. If webpack bundles
  * Quorate as CommonJS, list `quorate` among its `externals`, or `koffi` fails to load.
+ *
+ * The Kerberos library and `koffi` are loaded at the first login.
  */
 export interface KerberosLogin {
   readonly mechanism: 'GSSAPI';

@@ -17,6 +17,8 @@ import type { RunningServer } from './running-server.js';
 export interface MediumConfig extends Omit<ServerConfig, 'servers' | 'transport' | 'join' | 'peerHost' | 'peerTls' | 'peerSasl'> {
   /**
    * Your network. The server then opens a TCP port only if `client` or another option names one.
+   *
+   * Its clients get the default limits of `listenFramed`.
    */
   readonly medium: EnsembleMedium;
   /** Every server of the ensemble, including this one. By default the server is standalone. */

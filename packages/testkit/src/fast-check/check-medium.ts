@@ -14,7 +14,10 @@ import { randomBytes } from '../suites/random-bytes.js';
 interface CheckMediumOptions {
   /** Breaks the network, for example by killing the broker. If absent, no outage is tried. */
   readonly breakMedium?: (() => unknown) | undefined;
-  /** Repairs the network. Required with `breakMedium`. */
+  /**
+   * Repairs the network. Required with `breakMedium`. Each of the two is called twice. After a
+   * repair, the adapter must renew exactly those listenings that have not ended.
+   */
   readonly mendMedium?: (() => unknown) | undefined;
   /** The number of runs of each property; 30 if absent. */
   readonly runs?: number | undefined;
@@ -47,6 +50,9 @@ const LOSS_MAX = 0.15;
  * Tests an adapter for the option `medium`, in real time: docs/primitives/own-network.md. It first
  * tries `send` and `listen` themselves, and shrinks a failure to one sentence. Then it runs the
  * suites for peers and clients, and an ensemble. It closes none of your connections.
+ *
+ * Its addresses have random letters before the last dot. Repeated packets are no failure. Neither
+ * are scattered losses, as long as the ensemble gets through: at 10% it usually does not.
  *
  * @param mediumOf is called once for each of the ends 1, 2 and 3 of one network. It may return the
  * same medium each time.

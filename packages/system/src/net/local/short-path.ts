@@ -1,6 +1,7 @@
 /**
  * Reaches a Unix socket whose path is too long for `sun_path`, which libuv would cut off. For the
  * moment of the call, a symbolic link in a private temporary folder leads to its directory.
+ * That folder lies in `TMPDIR`, or in `/tmp` if `TMPDIR` is too long itself.
  */
 import { once } from 'node:events';
 import { mkdtempSync, rmdirSync, symlinkSync, unlinkSync } from 'node:fs';

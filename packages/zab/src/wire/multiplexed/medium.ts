@@ -17,11 +17,15 @@ export interface Medium {
    *
    * With the option `medium`, a channel's next packet waits for a promise that this returns.
    * `multiplexed` does not wait.
+   *
+   * The last packets of a server or client may follow its `close`. Errors of those are ignored.
    */
   send(address: string, packet: NetworkBytes): unknown;
   /**
    * Passes the packets for an address to `onPacket`, and returns the function that ends this. The
    * medium may reuse a packet's array after the call. If it rejects, it is called again.
+   *
+   * With the option `medium`, a call that hangs is reported, and awaited.
    */
   listen(address: string, onPacket: (packet: NetworkBytes) => void): (() => unknown) | PromiseLike<() => unknown>;
 }

@@ -120,19 +120,19 @@ async function backUpUnderWrites(coordinator: Coordinator, args: readonly string
 
 /** Breaks a lock, and starts a job anew, as the manual says. */
 async function deleteZnodes(coordinator: Coordinator, place: readonly string[]): Promise<void> {
-  const shell = (beginning: string, names = {}) =>
-    run(...typed('service/reference.md', `shell PLACE ${beginning}`, names).flatMap((word) => (word === 'PLACE' ? place : word)));
+  const shell = (page: string, beginning: string, names = {}) =>
+    run(...typed(`service/${page}`, `shell PLACE ${beginning}`, names).flatMap((word) => (word === 'PLACE' ? place : word)));
   const reason = await coordinator.locks
     .request('customer/7', async ({ signal }) => {
-      const ENTRY = /\[(.*)\]/.exec((await shell('ls')).text)?.[1];
-      expect((await shell('delete /', { ENTRY })).code).toBe(0);
+      const ENTRY = /\[(.*)\]/.exec((await shell('locks.md', 'ls')).text)?.[1];
+      expect((await shell('locks.md', 'delete /', { ENTRY })).code).toBe(0);
       if (!signal.aborted) await once(signal, 'abort');
       return signal.reason;
     })
     .catch((error) => error);
   expect(reason).toMatchObject({ code: 'LOST' });
   await run('shell', ...place, 'create', '/quorate/jobs/report');
-  expect((await shell('deleteall')).code).toBe(0);
+  expect((await shell('jobs.md', 'deleteall')).code).toBe(0);
   expect((await run('shell', ...place, 'ls', '/quorate/jobs')).text).toBe('[]\n');
 }
 

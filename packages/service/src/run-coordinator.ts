@@ -25,6 +25,9 @@ const TIME: StandardSchema<string, string> = {
  * Returns the object by which node-cron runs each time of a `distributed` task in one instance.
  * A value for each task holds its last time. The instance that advances the value runs the task.
  *
+ * A clock that was ahead is logged. If it was over three hours ahead, the task continues from the
+ * present, and the times that ran early run again.
+ *
  * @example
  * cron.setRunCoordinator(runCoordinator(coordinator));
  * cron.schedule('0 3 * * *', sendReport, { name: 'report', distributed: true });

@@ -167,7 +167,8 @@ test('the task of the manual ends if stopping aborts during its load', async () 
   const page = await readFile(new URL('../../../docs/service/partitions.md', import.meta.url), 'utf8');
   const afterLoad = /\/\/ Load .*\n([^]*?)\n\}, /.exec(page)?.[1];
   expect(afterLoad).toContain('stopping');
-  const rest = runInThisContext(`async (once, { stopping }) => {${afterLoad}\n}`) as (wait: typeof once, run: PartitionRun) => unknown;
+  const code = `async (once, run, runs = new Map()) => {${afterLoad}\n}`;
+  const rest = runInThisContext(code) as (wait: typeof once, run: PartitionRun) => unknown;
   const world = await World.start();
   await join(world, 'a', (run) => world.sleep(4_000).then(() => rest(once, run)));
   await world.pass(100);

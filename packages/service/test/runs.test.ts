@@ -135,8 +135,8 @@ test.each<[string, (scene: Scene) => unknown, object]>([
   expect(await endOf(work)).toMatchObject(expected);
 });
 
-test('the reference has the table of ends', () => {
-  const page = readFileSync(new URL('../../../docs/service/reference.md', import.meta.url), 'utf8');
+test('the manual has the table of ends', () => {
+  const page = readFileSync(new URL('../../../docs/service/queues.md', import.meta.url), 'utf8');
   const rows = [...page.matchAll(/^\| \*\*([a-z ]+)\*\* \|.*\| (?:an? )?(\w+) \|$/gm)].map(([, end, cost]) => [end, cost]);
   expect(rows).toEqual(ENDS.map(({ end, cost }) => [end, cost]));
 });

@@ -46,6 +46,9 @@ export interface PartitionsOptions<Data> {
   /**
    * The time for which the partitions of an instance that has left wait for a successor, and for
    * which a new instance waits for one to leave. The default is 3,000.
+   *
+   * If the old instance stops first, the new one takes the least free id of `#0`, `#1` and so on.
+   * Scaling down or a slow deployment can leave gaps in those ids, and then more partitions move.
    */
   readonly rebalanceDelayMs?: number | undefined;
 }
@@ -54,6 +57,10 @@ export interface Partitions<Data> {
   /**
    * Returns the partition of a key. It is the same in every process and release.
    *
+   * The order of the list does not matter. The time of a call grows with the number of partitions.
+   * An instance that has not called this yet restarts its tasks at the first call. It starts none
+   * until the `signal` of each former run has aborted.
+   *
    * @throws RecipeError CONFLICT while an instance that has begun earlier has a list that gives
    * this key another partition, and then until the tasks of this instance have been restarted.
    */
@@ -61,6 +68,8 @@ export interface Partitions<Data> {
   /**
    * Returns the `data` of the instance that owns a partition; undefined if none does at the moment.
    * The answer may be out of date, so the owner must check.
+   *
+   * It asks the servers only after the owner or the connection has changed.
    */
   ownerOf(partition: string, options?: AbortOptions): Promise<Data | undefined>;
   /**

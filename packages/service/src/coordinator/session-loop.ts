@@ -36,7 +36,12 @@ const PAUSE_MS_MAX = 30_000;
 
 /** The argument of the task of `forEachSession`. */
 export interface Session {
-  /** A connected client with a session of its own. The coordinator closes it. */
+  /**
+   * A connected client with a session of its own. The coordinator closes it.
+   *
+   * It has the servers, the credentials and the chroot of the coordinator. Its paths are not below
+   * `root`.
+   */
   readonly client: Client;
   /** A signal that aborts when the session has ended, and when `stop` or `close` is called. */
   readonly signal: AbortSignal;

@@ -55,11 +55,19 @@ type Previous<T, Input> = [Exclude<T, undefined>] extends [Input] ? T : Input | 
 /**
  * A value that all instances share. Callers write inputs of the schema, and read its outputs. A
  * loop over it gets the current value and each later one.
+ *
+ * If changes follow each other quickly, an instance may see only the last. A call whose change was
+ * already sent waits for its outcome, even if its `signal` aborts. Data that JSON would lose is
+ * refused, as by `Queue.add`.
  */
 export interface Value<T, Input = T> extends AsyncIterable<T>, AsyncDisposable {
   /**
    * The newest value that this instance knows. It stays during an outage. When the callback of a
    * lock, a limiter, a task, a job or a leader begins, it has the changes from before its grant.
+   *
+   * The callback waits for those, and its grant is then checked again. A lock's `signal` and
+   * `timeoutMs` end that wait too. Without `initial`, this is undefined until somebody sets the
+   * value. Do not modify it.
    */
   readonly current: T;
   /** Returns the value with every change that any instance has made before the call. */
@@ -75,6 +83,13 @@ export interface Value<T, Input = T> extends AsyncIterable<T>, AsyncDisposable {
    * Replaces the value by the result of a function, and returns the new value. The function is
    * called again whenever another instance was faster. Stored fields that the schema does not know
    * are kept.
+   *
+   * If the schema transforms, the function gets the stored input. A field that the schema strips
+   * stays, unless the function removes the object that contains it. A field that the schema passes
+   * on, or strips from an item of an array, stays if you keep or spread its object. An item loses
+   * such fields if the schema itself changes or moves it. A known field that the result lacks is
+   * deleted, and so is any field that is undefined there. `Infinity` and `NaN` are stored as null
+   * if the schema reads both alike.
    *
    * @throws the error of the function, or as `set`.
    */

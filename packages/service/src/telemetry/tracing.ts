@@ -7,6 +7,11 @@
  *
  * Neither that global nor the key of the active span is documented. So a global of another form is
  * ignored, and the first span of a coordinator tries the key.
+ *
+ * Without a context manager, the coordinator warns once, and makes no spans. Background work has
+ * none, and neither has a leader, whose task may last for months. The spans of a lock's callback
+ * are below `lock.hold`. A call that serves several requests is below the span of the first. The
+ * link from a task to its `add` takes 55 bytes in the task.
  */
 import { type TracingChannelSubscribers, tracingChannel } from 'node:diagnostics_channel';
 import type { ContextManager, Link, Span, SpanOptions, TracerProvider } from '@opentelemetry/api';

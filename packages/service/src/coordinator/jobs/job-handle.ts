@@ -25,11 +25,21 @@ export interface LastRun extends PastRun {
 export interface JobHandle {
   /** Returns the last run, or undefined if there was none. */
   lastRun(options?: AbortOptions): Promise<LastRun | undefined>;
-  /** Returns the last runs in all instances, and the last skipped times, the newest first. */
+  /**
+   * Returns the last runs in all instances, and the last skipped times, the newest first.
+   *
+   * A history has at most 16 KiB. Old stacks are dropped first, and then old runs. `error` and
+   * `cause` are cut at 1 kB each, and `stack` at 2 kB. Everybody who may read the job's znode can
+   * read them. A postponed run has the outcome `failed`.
+   */
   history(options?: AbortOptions): Promise<(PastRun | SkippedTimes)[]>;
   /**
    * Asks for a run that begins after this call, even if the job is paused. Resolves when the
    * request is stored. Requests that wait together get one run.
+   *
+   * The run waits for one that is under way, for a scheduled time that is due, and for an instance
+   * that schedules the job. In a backlog, scheduled and requested runs alternate. If a failed run
+   * waits for its retry, that retry begins now. The schedule and a pause stay as they are.
    */
   runNow(options?: AbortOptions): Promise<void>;
   /** Lets no instance begin a run until `resume`, except for `runNow`. A run in progress ends. */
@@ -40,6 +50,10 @@ export interface JobHandle {
    * Stops the job in this instance, and deletes all that is stored of it. A run in any instance is
    * aborted, and awaited. If that run calls it, it resolves at once, and the job goes afterwards.
    * An instance that still schedules the job begins it anew.
+   *
+   * One write deletes all, so a caller that dies leaves the job whole. Until a job that has left
+   * the code is deleted, the dashboard warns that nobody runs it. `deleteall` of a shell leaves a
+   * znode in `job-history`.
    */
   delete(options?: AbortOptions): Promise<void>;
 }

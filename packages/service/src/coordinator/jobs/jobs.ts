@@ -13,7 +13,11 @@ import type { JobRun } from './job-run.js';
 import { StepQueue } from './step-queue.js';
 import { WallTimers } from './wall-timers.js';
 
-/** The number of jobs that one coordinator schedules. */
+/**
+ * The number of jobs that one coordinator schedules.
+ *
+ * A job that waits for its turn to start does not miss its time.
+ */
 export const JOBS_MAX = 100_000;
 
 export class Jobs {

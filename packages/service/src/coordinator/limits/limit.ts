@@ -8,11 +8,22 @@ const COUNT_MAX = 1_000_000;
 export interface Limit {
   /** The number of tasks that may run at the same time. */
   readonly atOnce?: number | undefined;
-  /** The number of tasks that may start within any span of `perMs` milliseconds. */
+  /**
+   * The number of tasks that may start within any span of `perMs` milliseconds.
+   *
+   * They may all start at once. A start counts for `perMs` plus the duration of one write, so a
+   * very short span allows fewer.
+   */
   readonly rate?: { readonly count: number; readonly perMs: number } | undefined;
 }
 
-/** The limit of a limiter for each key, and the one for all keys together. */
+/**
+ * The limit of a limiter for each key, and the one for all keys together.
+ *
+ * If releases have different limits, the tasks of all count. A call does not overtake one that
+ * waits for the same key or for `total`. A longer `perMs` cannot count the starts that a shorter
+ * one has forgotten.
+ */
 export interface LimiterOptions extends Limit {
   /** A limit on the calls of all keys together. The keys take turns at it. */
   readonly total?: Limit | undefined;

@@ -5,7 +5,11 @@ import type { Backlog } from '@quorate/ports/internal';
 import { RecipeError } from '@quorate/recipes';
 import { MORE_MEMORY } from './room.js';
 
-/** The heap that one thing of each kind takes with its metrics, but without its user's data. */
+/**
+ * The heap that one thing of each kind takes with its metrics, but without its user's data.
+ *
+ * A limiter may always have 40 calls, and a queue 20 calls of `run`.
+ */
 export const BYTES_OF = {
   job: 1_750,
   value: 17_500,

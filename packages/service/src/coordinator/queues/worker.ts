@@ -27,12 +27,27 @@ export interface TaskRun<T> {
   readonly attempt: number;
   /** A number greater than that of every earlier run in this queue. */
   readonly fencingToken: number;
-  /** A signal that aborts before the task, or the next one of its key, can start anywhere. */
+  /**
+   * A signal that aborts before the task, or the next one of its key, can start anywhere.
+   *
+   * A task that may have noticed the abort runs again, even if it returns. A signal of
+   * `AbortSignal.any` counts as a listener. In a runtime that hides listeners, taking this signal
+   * counts. So do the signals of locks and permits that are taken in the task's asynchronous
+   * context, even if the task then takes the lock again. `markComplete` does not outweigh an abort.
+   */
   readonly signal: AbortSignal;
   /**
    * A signal that aborts when `close` or `stop` is called, while the run still has time to save its
    * progress. A task that then throws, or reads it and returns, is given back, and uses up no
    * attempt.
+   *
+   * That holds even if the process is killed before `close` has ended. The same rules apply to
+   * `coordinator.closing`. Besides a read, these count as having seen the stop:
+   *
+   * - The abort has ended a call of Quorate that was given this signal.
+   * - A listener is removed after the abort, as by `pipeline` and `node:timers/promises`.
+   * - This signal has a listener, and the task returns in the turn in which a shutdown aborts it.
+   * - On Node, the task reads a signal that `AbortSignal.any` has made of this one.
    */
   readonly stopping: AbortSignal;
   /** Says that all work is done, so that a return succeeds even after a look at `stopping`. */
@@ -42,7 +57,13 @@ export interface TaskRun<T> {
 export interface WorkOptions<T = unknown> extends RetryOptions {
   /** The number of tasks that this worker runs at the same time. The default is 1. */
   readonly concurrency?: number | undefined;
-  /** Called at least once for each task that has failed its last attempt, at any worker. */
+  /**
+   * Called at least once for each task that has failed its last attempt, at any worker.
+   *
+   * If its instance shuts down, blocks or dies, or if it may have noticed an abort, it is called
+   * again, until it has seen four deaths. In a queue at 1.5 times its memory limit, tasks wait
+   * until it has caught up. A full queue soon keeps only the beginning of each error.
+   */
   readonly onFailed?: ((task: FailedTask<T>) => unknown) | undefined;
 }
 

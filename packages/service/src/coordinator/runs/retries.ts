@@ -70,7 +70,11 @@ export class RetryAfterError extends Error {
 export class PostponeError extends Error {
   override readonly name = 'PostponeError';
   readonly delayMs: number;
-  /** True if no other task of the queue starts during the delay either. */
+  /**
+   * True if no other task of the queue starts during the delay either.
+   *
+   * `resume` ends that pause.
+   */
   readonly wholeQueue: boolean;
 
   constructor(message: string, delayMs: number, options: ErrorOptions & { readonly wholeQueue?: boolean | undefined } = {}) {

@@ -2,6 +2,9 @@
 
 export const PAGE_SIZE = 50;
 
+/** Matches the number of a page in an address. */
+export const PAGE_NUMBER = /^[1-9]\d{0,8}$/;
+
 export interface ListQuery {
   /** A part of a text, in any case. An empty one matches all. */
   readonly find: string;

@@ -1,7 +1,7 @@
 import type { Client } from 'quorate';
 import { expect, test, vi } from 'vitest';
 import { Reader } from '../src/reader.js';
-import { ChildLists, type ChildQuery, LIST_BYTES_MAX, LISTS_MAX, READ_MS_MAX } from '../src/tree/children.js';
+import { ChildLists, type ChildQuery, LIST_BYTES_MAX, LISTS_MAX, LISTING_MS_MAX } from '../src/tree/children.js';
 import { inVirtualTime } from './support/virtual.ts';
 
 /** Returns names in an order that is not theirs. */
@@ -92,8 +92,8 @@ test('a long list is read again only after a change and a rest, or after other l
   }));
 
 test.each([
-  [READ_MS_MAX - 100, 10_001],
-  [READ_MS_MAX + 100, 10_000],
+  [LISTING_MS_MAX - 100, 10_001],
+  [LISTING_MS_MAX + 100, 10_000],
 ])('if a step takes %i ms, %i names are listed', (stepMs, listed) =>
   inVirtualTime({ servers: 1 }, async ({ client, pass }) => {
     await fill(client, shuffled(10_001));

@@ -1,5 +1,5 @@
 /** The page's calls to the JSON API. */
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { BODY_BYTES_MAX, BODY_TOO_LARGE } from '../../src/body-limit.js';
 
 export type Query = Readonly<Record<string, string | undefined>>;
@@ -57,6 +57,8 @@ async function call<T>(url: URL, init: RequestInit): Promise<T> {
 export interface Polled<T> {
   /** The last answer. It stays after a failure. */
   readonly data?: T | undefined;
+  /** The last answer for any key. A pager that stays while its next page is read keeps the focus. */
+  readonly latest?: T | undefined;
   readonly error?: CallError | undefined;
   /** Asks again at once. */
   again(): void;
@@ -72,6 +74,8 @@ export function usePoll<T>(key: string, pauseMs: number, read: (last: T | undefi
   const [state, setState] = useState<{ readonly key: string; readonly data?: T | undefined; readonly error?: CallError }>({ key });
   const [attempt, setAttempt] = useState(0);
   const known = state.key === key ? state : { data: undefined };
+  const latest = useRef<T>(undefined);
+  latest.current = known.data ?? latest.current;
   useEffect(() => {
     let isOver = false;
     let { data } = known;
@@ -93,5 +97,5 @@ export function usePoll<T>(key: string, pauseMs: number, read: (last: T | undefi
       isOver = true;
     };
   }, [key, attempt]);
-  return { ...known, again: () => setAttempt(attempt + 1) };
+  return { ...known, latest: latest.current, again: () => setAttempt(attempt + 1) };
 }

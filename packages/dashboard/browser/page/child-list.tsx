@@ -34,10 +34,7 @@ export function ChildList({ path, current, pzxid }: Props): JSX.Element {
   };
   const polled = usePoll(`${page} ${find}`, 1_000, read);
   const { children = [], listed, isCut, isPartial } = polled.data ?? {};
-  // The buttons stay while another page is read, so that they keep the focus.
-  const known = useRef<Children | undefined>(undefined);
-  known.current = polled.data ?? known.current;
-  const { count, pages = 0 } = known.current ?? {};
+  const { count, pages = 0 } = polled.latest ?? {};
   return (
     <section aria-label="Children">
       <h3>

@@ -1,6 +1,6 @@
 /** The views of everything that coordinators and recipes store, and of the sessions. */
 import type { ComponentChildren, JSX } from 'preact';
-import { useContext, useRef } from 'preact/hooks';
+import { useContext } from 'preact/hooks';
 import type { List, Machine, Replica, Rows, Session, Topic, Value } from '../../src/answers/coordination.js';
 import { useAddress } from './address.js';
 import { get, post, usePoll } from './api.js';
@@ -30,16 +30,14 @@ export function CoordinationView({ topic }: { readonly topic: Topic }): JSX.Elem
   const page = usePage();
   const polled = usePoll(`${topic} ${page} ${find}`, 1_000, () => get<List>('list', { topic, find, page: String(page) }));
   const { data } = polled;
-  // The pager stays while the next page is read, so that its button keeps the focus.
-  const pages = useRef(0);
-  pages.current = data?.pages ?? pages.current;
+  const pages = polled.latest?.pages ?? 0;
   const { none, show: Show } = TOPICS[topic];
-  const emptiness = page > 1 || pages.current > 1 ? 'This page is empty.' : find === '' ? none : 'Nothing matches the filter.';
+  const emptiness = page > 1 || pages > 1 ? 'This page is empty.' : find === '' ? none : 'Nothing matches the filter.';
   return (
     <>
       <div class="bar">
         <Filter label="Filter" />
-        <Pager pages={pages.current} />
+        <Pager pages={pages} />
         {data && (
           <small>
             {data.count.toLocaleString()} found, read <When atMs={data.atMs} />

@@ -1,6 +1,6 @@
 /** The lists of locks and of elections, and all who stand in the line of one. */
 import type { ComponentChildren, JSX } from 'preact';
-import { useContext, useRef } from 'preact/hooks';
+import { useContext } from 'preact/hooks';
 import type { Contender, Line, LineDetail } from '../../src/answers/coordination.js';
 import { linkTo } from './address.js';
 import { get, usePoll } from './api.js';
@@ -38,11 +38,8 @@ export function Lines({ rows, topic }: { readonly rows: readonly Line[]; readonl
 export function LineView({ topic, path }: { readonly topic: LineTopic; readonly path: string }): JSX.Element {
   const page = usePage();
   const polled = usePoll(`${page} ${path}`, 1_000, () => get<LineDetail>('line', { path, page: String(page) }));
-  // The head stays while the next page is read, so that the pager keeps the focus.
-  const last = useRef<LineDetail>(undefined);
-  last.current = polled.data ?? last.current;
-  if (last.current === undefined) return <Trouble of={polled} />;
-  const { name, holderCount, waiterCount, unlistedCount, wasRefused, pages } = last.current;
+  if (polled.latest === undefined) return <Trouble of={polled} />;
+  const { name, holderCount, waiterCount, unlistedCount, wasRefused, pages } = polled.latest;
   const { line, holder, waiting } = WORDS[topic];
   const columns: Record<string, (contender: LineDetail['contenders'][number]) => ComponentChildren> = {
     Place: ({ position }) => position.toLocaleString(),

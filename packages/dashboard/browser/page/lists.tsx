@@ -1,6 +1,7 @@
 /** The filter and the pages of a long list. Both stand in the address. */
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { PAGE_NUMBER } from '../../src/paging.js';
 import { amendAddress, useAddress } from './address.js';
 
 /** The pause in typing after which a filter applies. Each one may cost the servers a search. */
@@ -32,7 +33,7 @@ export function Filter({ label }: { readonly label: string }): JSX.Element {
 /** Returns the page that a parameter of the address names. The first is 1. */
 export function usePage(parameter = 'page'): number {
   const given = useAddress().query[parameter] ?? '';
-  return /^[1-9]\d{0,8}$/.test(given) ? Number(given) : 1;
+  return PAGE_NUMBER.test(given) ? Number(given) : 1;
 }
 
 export function Pager({ parameter = 'page', pages }: { readonly parameter?: string; readonly pages: number }): JSX.Element | null {

@@ -6,6 +6,7 @@ import type { Access } from '../answers/tree.js';
 import { badRequest } from '../api-error.js';
 import type { HealthMonitor } from '../health/health-monitor.js';
 import type { Inspector } from '../inspector.js';
+import { PAGE_NUMBER } from '../paging.js';
 
 export interface ApiCall {
   /** The query of a GET, or the body of a POST. */
@@ -45,7 +46,7 @@ export function pathIn({ fields: { path } }: ApiCall): string {
 
 export function pageIn(call: ApiCall): number {
   const page = optionalText(call, 'page') ?? '1';
-  if (!/^[1-9]\d{0,8}$/.test(page)) throw badRequest('page must be a whole number, from 1');
+  if (!PAGE_NUMBER.test(page)) throw badRequest('page must be a whole number, from 1');
   return Number(page);
 }
 

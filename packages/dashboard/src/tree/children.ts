@@ -26,7 +26,7 @@ export const LISTS_MAX = 3;
 const REUSE_MS_PER_CHILD = 0.1;
 
 /** The time after which a list is shown as far as it was read. */
-export const READ_MS_MAX = 5_000;
+export const LISTING_MS_MAX = 5_000;
 
 /** The name after which a list begins, and the name after which a page of that list does. */
 const CURSOR = /^([^/]*)\/([^/]*)$/;
@@ -79,7 +79,7 @@ export class ChildLists {
       : readList(reader, selection, await reader.isSureOfPages(), Infinity));
     // A caller who follows the cursor would take a part for the whole.
     if (isPartial && cursor !== '/')
-      throw new ApiError('UNAVAILABLE', `the names in ${path} cannot be read within ${READ_MS_MAX} ms: list them by quorate shell`);
+      throw new ApiError('UNAVAILABLE', `the names in ${path} cannot be read within ${LISTING_MS_MAX} ms: list them by quorate shell`);
     const first = names.findIndex((name) => name > previous);
     const from = (first === -1 ? names.length : first) + (page - 1) * PAGE_SIZE;
     const children = await inBatches(names.slice(from, from + PAGE_SIZE), async (name) => {
@@ -101,7 +101,7 @@ export class ChildLists {
     const atMs = reader.client.clock.now();
     let kept = this.#kept.get(key);
     if (kept === undefined || ((kept.isPartial || kept.pzxid !== pzxid) && atMs - kept.atMs >= REUSE_MS_PER_CHILD * numChildren)) {
-      const list = this.#reading.then(async () => readList(reader, selection, await reader.hasPages(), atMs + READ_MS_MAX));
+      const list = this.#reading.then(async () => readList(reader, selection, await reader.hasPages(), atMs + LISTING_MS_MAX));
       const fresh: Kept = { pzxid, isPartial: false, atMs, list };
       this.#reading = list.then(
         ({ isPartial = false }) => {

@@ -195,7 +195,7 @@ function startOf(directory: string, state: Examination['state']): string {
 const JOIN = 'If its zoo.cfg names no other server of its ensemble, add --join.';
 const REPLACE = `If the other servers of its ensemble serve, start this one with a new directory that has only myid: it will copy their data. ${JOIN}`;
 const ALONE =
-  'If it has always run alone, you can keep the writes before the damage: see "Choose a store or a backup" in docs/operating/backup.md.';
+  'If it has always run alone, you can keep the writes before the damage: see "Choose a store or a backup" in docs/operating/recovery.md.';
 const BEFORE_DAMAGE =
   'If a damaged store has a higher last txn than every intact store and backup, restore its backup instead. That lacks the writes after the damage: quorate backup DATA-DIR BACKUP --before-damage';
 const SAVE = 'If its server still serves, it has all data in memory. Before you stop it, run: quorate backup HOST:PORT BACKUP';
@@ -230,7 +230,7 @@ function storeAdvice(directory: string, { verdict, state, isInUse }: LiveExamina
               `Start it: ${start}. ${JOIN}`,
               'It cannot vote until it has recovered the lost data from a leader or from other servers, even damaged ones.',
             ]),
-        ...lastResortLines('abandon the other voters, as "Permanent loss of quorum" in docs/operating/founding.md says'),
+        ...lastResortLines('abandon the other voters, as "Permanent loss of quorum" in docs/operating/recovery.md says'),
         BEFORE_DAMAGE,
       ].join('\n');
   }

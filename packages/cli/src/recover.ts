@@ -27,7 +27,7 @@ export const recoverOptions = { ...accessOptions, 'dry-run': { type: 'boolean' }
 
 const FOR_SERVERS =
   'Separate servers mend each other. If their majority is lost for good, quorate serve --abandon-voters goes on, and may lose writes: ' +
-  'follow "Permanent loss of quorum" in docs/operating/founding.md';
+  'follow "Permanent loss of quorum" in docs/operating/recovery.md';
 
 export async function recover(args: readonly string[], io: Io): Promise<ExitCode> {
   const { values, positionals } = parseArgs({ args: [...args], options: recoverOptions, allowPositionals: true });

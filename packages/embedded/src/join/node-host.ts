@@ -30,7 +30,7 @@ const ONLY_VOTER =
   'As far as it knows, this instance was the only voter. Start all other instances. ' +
   'If they do not serve, run quorate recover, which may lose writes. Once they serve, move this dataDir away, and start again. ' +
   'Only if no other instance has data, go on from a backup by quorate restore, which loses all later writes. ' +
-  'To make one of the writes before a damage, see "Choose a store or a backup" in docs/operating/backup.md';
+  'To make one of the writes before a damage, see "Choose a store or a backup" in docs/operating/recovery.md';
 
 interface HostParts {
   readonly files: InstanceFiles;

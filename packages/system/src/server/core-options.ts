@@ -16,7 +16,7 @@ const HEAP_REFUSALS = {
     'the ephemerals of a session do not fit, and a new one is refused: divide them among sessions, or raise --max-old-space-size on all servers',
 };
 
-const SPLIT_GUIDE = '"After a split" in docs/operating/founding.md';
+const SPLIT_GUIDE = '"After a split" in docs/operating/recovery.md';
 const SPLIT_SIGNS: Record<SplitSign['kind'], string> = {
   CALLED:
     'lists this server as a member, so this server founds no ensemble of its own, and takes the data of theirs once that has a leader. ' +

@@ -10,7 +10,7 @@ import { type Logger, warnAloud } from '../logging/logger.js';
 import { type KeepingPlaces, keepHistory } from './keep-history.js';
 
 const LOSS = 'the leader has lost acknowledged writes that this server has';
-const GUIDE = 'see "If a leader has lost writes" in docs/operating/backup.md';
+const GUIDE = 'see "If a leader has lost writes" in docs/operating/recovery.md';
 
 /** The pause after a failure. Without links, each try may fill the rest of the disk. */
 const RETRY_MS = 5_000;

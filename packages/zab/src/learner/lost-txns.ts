@@ -70,7 +70,7 @@ export function noteLoss(peer: RoleHost): LostTxns | undefined {
 export function lossReason({ state, savesLostTxns }: RoleHost): string {
   const fact = `the leader has lost acknowledged writes: its history does not continue the committed txn ${formatZxid(lastKnownZxid(state))}`;
   const step = savesLostTxns ? 'saves its own history before it follows' : 'gives up its own history without a backup, and follows';
-  return `${fact}. This server ${step}: see "If a leader has lost writes" in docs/operating/backup.md`;
+  return `${fact}. This server ${step}: see "If a leader has lost writes" in docs/operating/recovery.md`;
 }
 
 /**

@@ -28,7 +28,7 @@ interface EnrollmentOptions {
 }
 
 function keptText(folder: string): string {
-  const guide = 'see "If a leader has lost writes" in docs/operating/backup.md';
+  const guide = 'see "If a leader has lost writes" in docs/operating/recovery.md';
   return `the ensemble may lack acknowledged writes of this instance's old store, so that is kept as ${folder}: ${guide}`;
 }
 

@@ -3,7 +3,7 @@ import type { Config, Sid, StoredImage } from '@quorate/server';
 import { mayHaveDisjointQuorums } from '@quorate/zab/internal';
 
 const OPTION = 'abandonVoters (--abandon-voters)';
-const GUIDE = '"Permanent loss of quorum" in docs/operating/founding.md';
+const GUIDE = '"Permanent loss of quorum" in docs/operating/recovery.md';
 
 /** Returns the warning of a server that leaves its ensemble for one of these voters. */
 export function leavingWarning(voters: readonly Sid[]): string {

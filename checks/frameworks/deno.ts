@@ -1,4 +1,4 @@
-/** Tries what docs/service/reference.md says about Deno's permissions and its exits. */
+/** Tries what docs/service/where-it-runs.md says about Deno's permissions and its exits. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';

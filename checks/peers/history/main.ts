@@ -1,6 +1,6 @@
 /**
  * `npm run check history` leaves a Quorate server with writes that the running Apache servers lack,
- * and requires that none is lost (docs/decisions/a-history-for-apaches.md).
+ * and requires that none is lost (docs/decisions/servers.md#passing-history).
  *
  *     --only behind        the leader dies while its other followers are behind
  *     --only interrupted   all servers die as soon as such a follower raises its epoch

@@ -1,6 +1,6 @@
 /**
  * `npm run check mixed` runs a Quorate server in an ensemble with two Apache ZooKeeper servers
- * (docs/decisions/peers-in-zookeepers-bytes.md). Its tree must match Apache's log by digest.
+ * (docs/decisions/servers.md#apache-peers). Its tree must match Apache's log by digest.
  * Needs Debian's zookeeper and default-jre-headless, or ZOOKEEPER_CLASSPATH, and two minutes.
  *
  *     --only greatest     our server has the greatest sid

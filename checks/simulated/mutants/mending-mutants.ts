@@ -1,6 +1,6 @@
 /**
  * How a damaged store is mended, and when its server may vote again
- * (docs/decisions/mending.md).
+ * (docs/decisions/histories.md#mending).
  */
 import type { Mutant } from '../../harness/mutant.ts';
 
@@ -14,7 +14,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   {
     id: 'mended-unproven',
     title: 'a gap is filled with txns from a peer without proof that they are the lost ones',
-    origin: 'docs/decisions/mending.md',
+    origin: 'docs/decisions/histories.md#mending',
     rule: 31,
     edits: [
       { file: MENDING_STATE, find: 'found.size > 0 && reached === proof', replace: 'found.size > 0 && reached !== -1 && proof >= 0' },
@@ -23,7 +23,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   {
     id: 'second-gap-forgotten',
     title: 'a store counts as mended once its first gap is closed',
-    origin: 'docs/decisions/mending.md',
+    origin: 'docs/decisions/histories.md#mending',
     rule: 31,
     edits: [
       { file: MENDING, find: 'state.closed.includes(false)', replace: 'state.closed[0] === false' },
@@ -38,7 +38,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   {
     id: 'vote-before-mended',
     title: 'a server regains its vote before the repair of its store is durable',
-    origin: 'docs/decisions/mending.md',
+    origin: 'docs/decisions/histories.md#mending',
     rule: 31,
     edits: [
       {
@@ -51,7 +51,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   {
     id: 'end-taken-for-granted',
     title: 'a server that does not know where its log ended does not ask the others',
-    origin: 'docs/decisions/mending.md',
+    origin: 'docs/decisions/histories.md#mending',
     rule: 31,
     edits: [
       {
@@ -64,7 +64,7 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   {
     id: 'end-told-by-the-forgetful',
     title: 'a server that has lost its store reports that it has no later txns, and is believed',
-    origin: 'docs/decisions/mending.md',
+    origin: 'docs/decisions/histories.md#mending',
     rule: 31,
     edits: [
       {
@@ -77,14 +77,14 @@ export const MENDING_MUTANTS: readonly Mutant[] = [
   {
     id: 'end-told-too-early',
     title: 'one of five voters believes that its peers have no later txn, while a leader still counts its old ACK',
-    origin: 'docs/decisions/mending.md',
+    origin: 'docs/decisions/histories.md#mending',
     rule: 60,
     edits: [{ file: MENDING, find: 'state.isQuestionLate = state.areOldAcksVoid;', replace: 'state.isQuestionLate = true;' }],
   },
   {
     id: 'follows-while-mended',
     title: 'a server follows a leader without a vote while its store is being mended',
-    origin: 'docs/decisions/mending.md',
+    origin: 'docs/decisions/histories.md#mending',
     rule: 31,
     edits: [{ file: LOOKING, find: 'if (this.#peer.state.mending?.ordered === true) return this.#unfinalize();', replace: '' }],
   },

@@ -1,4 +1,4 @@
-/** Changing the members (docs/decisions/reconfiguration.md). */
+/** Changing the members (docs/decisions/elections.md#reconfiguration). */
 import type { Mutant } from '../../harness/mutant.ts';
 
 const BROADCAST = 'packages/zab/src/leader/broadcast.ts';
@@ -15,7 +15,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-old-quorum',
     title: 'a change commits with a quorum of the old voters only',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     level: 'zab reconfig',
     rule: 34,
     edits: [{ file: LEARNERS, find: 'Math.min(reached, this.#reachedIn(history.pending, own, valueOf))', replace: 'reached' }],
@@ -23,7 +23,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-new-quorum',
     title: 'a change commits with a quorum of the new voters only',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 34,
     edits: [
       {
@@ -36,7 +36,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-removed-counts',
     title: 'the ACKs of removed servers still count',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 34,
     edits: [
       {
@@ -49,7 +49,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-joiner-counts',
     title: 'the ACKs of joining servers count before the change',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 34,
     edits: [
       {
@@ -62,7 +62,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-concurrent',
     title: 'a leader proposes a change while another is pending',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 35,
     edits: [
       { file: BROADCAST, find: 'assert(membership.committed === committed,', replace: 'assert(committed !== undefined,' },
@@ -76,49 +76,49 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-forgotten',
     title: 'a new leader establishes its epoch without the voters of a pending change',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 36,
     edits: [{ file: LEARNERS, find: 'this.#membership.quorums.every(', replace: 'this.#membership.quorums.slice(0, 1).every(' }],
   },
   {
     id: 'reconfig-assumed',
     title: 'a new leader takes a pending change for committed',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 36,
     edits: [{ file: LEARNERS, find: 'this.#membership.quorums.every(', replace: 'this.#membership.quorums.slice(-1).every(' }],
   },
   {
     id: 'reconfig-not-undone',
     title: 'a truncated change stays pending',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 36,
     edits: [{ file: HISTORY, find: 'pending.version > zxid ?', replace: 'pending.version < 0 ?' }],
   },
   {
     id: 'reconfig-proven-early',
     title: 'any later txn in the log counts as proof of a change',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 37,
     edits: [{ file: HISTORY, find: 'epochOf(zxid) > epochOf(', replace: 'epochOf(zxid) >= epochOf(' }],
   },
   {
     id: 'reconfig-same-epoch',
     title: 'a change does not end the epoch, so no log proves it',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 37,
     edits: [{ file: BROADCAST, find: 'state.reconfigured ||= !hasSameQuorums(', replace: 'void hasSameQuorums(' }],
   },
   {
     id: 'reconfig-not-in-snapshot',
     title: 'a snapshot loses its configuration',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 37,
     edits: [{ file: HISTORY, find: 'snapshot && reader?.inSnapshot(snapshot)', replace: 'undefined' }],
   },
   {
     id: 'reconfig-leader-stays',
     title: 'a removed leader keeps proposing',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 38,
     edits: [
       { file: SUCCESSION, find: ' || !peer.membership.mayLead(peer.sid))', replace: ')' },
@@ -128,35 +128,35 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-unmarked',
     title: 'a joining server counts as ready before its mark is durable',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 39,
     edits: [{ file: LEARNERS, find: ' && learner.marked', replace: '' }],
   },
   {
     id: 'reconfig-removed-disturbs',
     title: 'a removed server deposes a leader that is not established yet',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 40,
     edits: [{ file: ESTABLISHMENT, find: 'learner.counts && !this.#term.isVoter(learner)', replace: 'false' }],
   },
   {
     id: 'reconfig-unheard',
     title: 'a server ignores the configurations in notifications',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 41,
     edits: [{ file: PEER, find: 'this.membership.hear(from, configs)', replace: 'false' }],
   },
   {
     id: 'reconfig-uncalled',
     title: 'a leader does not notify absent members',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 41,
     edits: [{ file: LEADING, find: '    this.#callAbsentMembers();\n', replace: '' }],
   },
   {
     id: 'reconfig-foreign',
     title: 'a server takes its configuration from another ensemble',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 41,
     edits: [{ file: PEER, find: 'if (isForeign(this.state.ensembleId, configs.ensembleId)) return;', replace: '' }],
   },
@@ -200,7 +200,7 @@ export const RECONFIG_MUTANTS: readonly Mutant[] = [
   {
     id: 'reconfig-mended-by-old',
     title: 'the old voters vouch for the lost end of a log',
-    origin: 'docs/decisions/reconfiguration.md',
+    origin: 'docs/decisions/elections.md#reconfiguration',
     rule: 42,
     edits: [{ file: MENDING, find: 'pending ?? committed ?? membership.initial', replace: 'membership.initial' }],
   },

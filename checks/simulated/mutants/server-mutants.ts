@@ -346,7 +346,7 @@ export const SERVER_MUTANTS: readonly Mutant[] = [
     id: 'damaged-backup-unasked',
     guardsWrites: true,
     title: 'a backup of a damaged store lacks the writes after the damage, although nobody has asked for that',
-    origin: 'docs/operating/backup.md',
+    origin: 'docs/operating/recovery.md',
     test: { file: 'checks/repository/commands/advice.test.ts', name: 'the only surviving store is damaged' },
     edits: [{ file: 'packages/cli/src/backup.ts', find: "values['before-damage'] !== true", replace: "values['before-damage'] === false" }],
   },

@@ -67,7 +67,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'no-suspects',
     title: 'a leader that was elected and stayed silent is elected again',
-    origin: 'docs/decisions/election-timeouts.md',
+    origin: 'docs/decisions/elections.md#timeouts',
     rule: 5,
     edits: [{ file: PENALTIES, find: 'of [...suspects.keys(), sid])', replace: 'of [])' }],
   },
@@ -225,14 +225,14 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'blank-counts',
     title: 'the promise of a voter that has lost its store counts',
-    origin: 'docs/decisions/lost-stores.md',
+    origin: 'docs/decisions/histories.md#lost-stores',
     rule: 25,
     edits: [{ file: ESTABLISHMENT, find: 'learner.counts = !learner.observes;', replace: 'learner.counts = this.#term.isVoter(learner);' }],
   },
   {
     id: 'vote-back-at-once',
     title: 'a voter that has lost its store regains its vote without waiting for a new epoch',
-    origin: 'ZooKeeper’s `initialize`; docs/decisions/lost-stores.md',
+    origin: 'ZooKeeper’s `initialize`; docs/decisions/histories.md#lost-stores',
     rule: 25,
     edits: [
       {
@@ -245,7 +245,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'vote-never-back',
     title: 'the leader starts no new epoch for a voter that has lost its store',
-    origin: 'docs/decisions/lost-stores.md',
+    origin: 'docs/decisions/histories.md#lost-stores',
     rule: 25,
     edits: [
       {
@@ -258,7 +258,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'acks-unmarked',
     title: 'a voter that has lost its store acknowledges proposals before its mark is on its disk',
-    origin: 'docs/decisions/lost-stores.md',
+    origin: 'docs/decisions/histories.md#lost-stores',
     rule: 25,
     edits: [{ file: FOLLOWING, find: '    if (!this.#peer.participates) return;\n    if (lastZxid', replace: '    if (lastZxid' }],
   },
@@ -281,7 +281,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'repaired-with-mark',
     title: 'a damaged store keeps its mark while it is repaired',
-    origin: 'found in this code by the simulator; docs/decisions/lost-stores.md',
+    origin: 'found in this code by the simulator; docs/decisions/histories.md#lost-stores',
     rule: 26,
     edits: [
       { file: FOLLOWING, find: '    if (state.damaged && state.durable.marked) this.#peer.saveMark(undefined);\n', replace: '' },
@@ -296,7 +296,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'unmark-undurable',
     title: 'a damaged store is repaired before the removal of its mark is durable',
-    origin: 'docs/decisions/lost-stores.md',
+    origin: 'docs/decisions/histories.md#lost-stores',
     rule: 26,
     edits: [
       {
@@ -310,7 +310,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'recency-until-promised',
     title: 'a leader stops checking for newer histories once a quorum has promised, before that quorum is synchronized',
-    origin: 'ZOOKEEPER-1191: waitForEpochAck; docs/decisions/lost-stores.md',
+    origin: 'ZOOKEEPER-1191: waitForEpochAck; docs/decisions/histories.md#lost-stores',
     rule: 8,
     edits: [{ file: ESTABLISHMENT, find: "state.stage !== 'BROADCAST' && moreRecent", replace: "state.stage === 'EPOCH' && moreRecent" }],
   },
@@ -325,7 +325,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'renewed-uncommitted',
     title: 'a new epoch starts before all txns of the previous one are committed',
-    origin: 'docs/decisions/epochs-without-elections.md',
+    origin: 'docs/decisions/elections.md#new-epochs',
     rule: 24,
     edits: [
       {
@@ -339,7 +339,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'renewed-unpaused',
     title: 'the next epoch does not wait for what the application has proposed meanwhile',
-    origin: 'docs/decisions/epochs-without-elections.md',
+    origin: 'docs/decisions/elections.md#new-epochs',
     rule: 24,
     edits: [
       {
@@ -353,14 +353,14 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'renewed-promises-kept',
     title: 'a promise of the last epoch counts for the next',
-    origin: 'docs/decisions/epochs-without-elections.md',
+    origin: 'docs/decisions/elections.md#new-epochs',
     level: 'zab',
     edits: [{ file: SUCCESSION, find: '    learner.promised = false;\n', replace: '' }],
   },
   {
     id: 'sync-during-renewal',
     title: 'a learner answers a sync while the history of the next epoch is on its way to it',
-    origin: 'docs/decisions/epochs-without-elections.md',
+    origin: 'docs/decisions/elections.md#new-epochs',
     rule: 21,
     edits: [
       {
@@ -373,14 +373,14 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'handover-early',
     title: 'a leader hands over to a learner that has not acknowledged everything',
-    origin: 'docs/decisions/hand-over.md',
+    origin: 'docs/decisions/elections.md#hand-over',
     rule: 27,
     edits: [{ file: SUCCESSION, find: 'if (learner.acked < peer.state.log.lastZxid) continue;', replace: '' }],
   },
   {
     id: 'handover-to-blank',
     title: 'a leader hands over to a learner that has no vote',
-    origin: 'docs/decisions/hand-over.md',
+    origin: 'docs/decisions/elections.md#hand-over',
     rule: 27,
     edits: [{ file: SUCCESSION, find: 'return serves && counts && ', replace: 'void counts;\n    return serves && ' }],
   },
@@ -439,7 +439,7 @@ export const SUCCESSION_MUTANTS: readonly Mutant[] = [
   {
     id: 'other-ensemble',
     title: 'a server follows a leader of another ensemble',
-    origin: 'docs/decisions/lost-stores.md',
+    origin: 'docs/decisions/histories.md#lost-stores',
     rule: 29,
     edits: [
       {

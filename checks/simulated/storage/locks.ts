@@ -1,7 +1,7 @@
 /**
  * Runs the server of `file:`, which answers locks without a flush, through many lives
- * (docs/decisions/locks-without-a-flush.md). A life ends in a power loss, a kill or a failed flush,
- * and the next one has any time on its clock.
+ * (docs/decisions/storage.md#volatile-locks). A life ends in a power loss, a kill or a failed
+ * flush, and the next one has any time on its clock.
  *
  * Whatever the server has applied, a reader or a watcher may have seen. Of that, a kill may take
  * nothing, and a power loss only the znodes of locks. No token or sequence number may come again.

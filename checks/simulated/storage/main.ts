@@ -1,6 +1,6 @@
 /**
  * Puts `LogStorage` through power losses, bit rot, failing disk calls and damage on several servers
- * (docs/decisions/what-a-store-can-tell.md).
+ * (docs/decisions/storage.md#torn-writes).
  *
  *     npm run check storage
  *     npm run check storage -- --only power --enough 1000000 [--seed 7] [--jobs 4]

@@ -1,4 +1,7 @@
-/** Decides what `quorate serve` does with an empty directory (docs/operating/founding.md). */
+/**
+ * Decides what `quorate serve` does with an empty directory
+ * (docs/operating/recovery.md#bootstrap-a-cluster).
+ */
 import type { ServerConfig, ZooCfg } from '@quorate/node';
 import { ensembleConfigOf, isStandalone } from '@quorate/system/internal';
 

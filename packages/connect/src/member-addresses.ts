@@ -1,6 +1,6 @@
 /**
  * Gives each member's client address an index in a TCP connector
- * (docs/decisions/clients-follow-the-ensemble.md).
+ * (docs/decisions/clients.md#following).
  *
  * A TLS client always speaks TLS, and checks the member's host name. It uses a listed secure port.
  * Otherwise it uses the connect string's port, if all servers there have the same and it is not

@@ -123,7 +123,7 @@ export class Inspector {
 
   /**
    * Ends a session by resuming and closing it. No server has a request for this, but every server
-   * derives a session's password from its id (docs/operating/threat-model.md).
+   * derives a session's password from its id (docs/operating/security.md#threat-model).
    */
   endSession(id: bigint): Promise<void> {
     return this.change(async (own) => {

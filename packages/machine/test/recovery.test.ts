@@ -1,4 +1,7 @@
-/** Takes each way out of docs/machines/recovery.md, in both places, before a snapshot and after. */
+/**
+ * Takes each way out of docs/machines/operating.md#recovery, in both places, before a snapshot and
+ * after.
+ */
 import { describe, expect, test } from 'vitest';
 import { defineMachine, type Machine, type StateCodec } from '../src/index.js';
 import { Deployment, type Setting } from './support/places.js';

@@ -1,6 +1,6 @@
 /**
  * The cursors and pages by which a client reads the changes of a subtree
- * (docs/decisions/changes.md). A page is the data of a virtual znode.
+ * (docs/decisions/clients.md#changes). A page is the data of a virtual znode.
  */
 import { JuteReader } from './jute-reader.js';
 import { JuteWriter } from './jute-writer.js';

@@ -1,6 +1,6 @@
 /**
  * The timer of a server's ticks. It leaves out those with nothing to do, because waking a process
- * costs far more than a tick does (docs/decisions/one-server-for-a-machine.md).
+ * costs far more than a tick does (docs/decisions/services.md#shared-server).
  *
  * A leader without other members *rests* until the next full second, or until a connection or a
  * message arrives. It cannot notice a stall meanwhile, so it rests only while every session has

@@ -1,4 +1,6 @@
-/** The inputs of Apache's advisories that need no socket (docs/operating/threat-model.md). */
+/**
+ * The inputs of Apache's advisories that need no socket (docs/operating/security.md#threat-model).
+ */
 import {
   decodeClientMessage,
   encodeClientMessage,

@@ -1,6 +1,6 @@
 /**
  * Ends sessions before their timeout, on a single server whose clients share its computer
- * (docs/decisions/one-server-for-a-machine.md). There are two reasons.
+ * (docs/decisions/services.md#shared-server). There are two reasons.
  *
  * - The process is gone. Each process listens on a socket for each of its sessions. The system
  *   accepts connections to it for a frozen process, and refuses them for a dead one. If the socket

@@ -4,7 +4,7 @@
  *
  * Each new znode splits one bucket. So there are as many buckets as there ever were znodes at once,
  * and growing never takes a long pause. A path is looked up component by component.
- * docs/decisions/tree-layout.md gives the reasons.
+ * docs/decisions/storage.md#tree-layout gives the reasons.
  */
 import { assert, type Steps } from '@quorate/protocol/internal';
 import type { NameHash } from './name-hash.js';

@@ -1,6 +1,7 @@
 /**
  * The last txn that a server knows to be committed. A leader that lacks it has lost acknowledged
- * writes, which takes a quorum on old copies of its stores (docs/decisions/lost-writes.md).
+ * writes, which takes a quorum on old copies of its stores
+ * (docs/decisions/histories.md#lost-writes).
  *
  * A log does not say which of its txns are committed. So a server with a directory keeps a note of
  * one. The note needs no flush, because every earlier note is true as well.

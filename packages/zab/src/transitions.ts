@@ -5,7 +5,7 @@ import type { Status } from './application.js';
 /**
  * Returns true if the old voters of a change may be stopped. A change of voters ends its epoch, and
  * only a txn of a later epoch proves to a restarted server that they are not needed
- * (docs/decisions/reconfiguration.md). A zxid with the counter 0 is that of no txn.
+ * (docs/decisions/elections.md#reconfiguration). A zxid with the counter 0 is that of no txn.
  */
 export function isChangeComplete(epochOfChange: number, lastCommitted: Zxid): boolean {
   return epochOf(lastCommitted) > epochOfChange && counterOf(lastCommitted) > 0;

@@ -1,5 +1,5 @@
 /**
- * Tests each decision about founding by itself (docs/decisions/founding-by-unanimity.md).
+ * Tests each decision about founding by itself (docs/decisions/histories.md#founding).
  * `packages/embedded/test/operators.test.ts` tests them together.
  */
 import type { Zxid } from '@quorate/protocol';

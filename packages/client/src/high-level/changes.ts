@@ -1,5 +1,5 @@
 /**
- * The loop of `Client.changes` (docs/decisions/changes.md).
+ * The loop of `Client.changes` (docs/decisions/clients.md#changes).
  *
  * It asks for a page only when its caller wants an item, so no buffer can overflow. At the end of
  * the history it waits for an event of a recursive watch. The event is only a hint: a client gets

@@ -1,6 +1,6 @@
 /**
  * The lease of a session: how long a client may rely on its session, and so on its ephemerals,
- * without asking a server (docs/decisions/leases.md).
+ * without asking a server (docs/decisions/clients.md#leases).
  *
  * A server expires a session one timeout after it last heard of it. The lease lasts two thirds of
  * that time. It counts from the *sending* of the last request that was answered, because no server

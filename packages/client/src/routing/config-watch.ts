@@ -1,6 +1,6 @@
 /**
  * Reads `/zookeeper/config` for a client that follows its ensemble
- * (docs/decisions/clients-follow-the-ensemble.md).
+ * (docs/decisions/clients.md#following).
  *
  * A dynamic ensemble is watched. A static one is read once per connection and epoch, because it may
  * become dynamic. If the znode is unreadable or malformed, the client keeps the servers it has.

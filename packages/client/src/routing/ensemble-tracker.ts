@@ -1,6 +1,6 @@
 /**
  * Makes a client follow the members of its ensemble
- * (docs/decisions/clients-follow-the-ensemble.md): updates its rotation, and decides when it moves.
+ * (docs/decisions/clients.md#following): updates its rotation, and decides when it moves.
  * A server is named by its index in the connector.
  *
  * The client prefers the connect string until a learned address has accepted its session, and the

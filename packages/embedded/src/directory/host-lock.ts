@@ -1,6 +1,6 @@
 /**
  * The lock for which the processes of a computer race. A service that starts while a command holds
- * it stands by, as it does for any host (docs/decisions/one-server-for-a-machine.md).
+ * it stands by, as it does for any host (docs/decisions/services.md#shared-server).
  */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';

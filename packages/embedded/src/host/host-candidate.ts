@@ -1,12 +1,12 @@
 /**
  * Elects one of the processes that share a directory to run its server, and fails over when that
- * process ends (docs/decisions/one-server-for-a-machine.md).
+ * process ends (docs/decisions/services.md#shared-server).
  *
  * The process that holds the lock of the socket directory is the *host*. The others are its
  * *guests*. Each guest keeps a connection to the host, and gets *reports* over it, which serve as
  * status and as heartbeat. The connection ends however the host ends, and the guests then race for
  * the lock. No timeout takes the lock from a host whose socket accepts connections
- * (docs/decisions/directory-lock.md).
+ * (docs/decisions/storage.md#directory-lock).
  *
  * Invariants:
  *

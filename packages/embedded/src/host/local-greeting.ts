@@ -1,6 +1,7 @@
 /**
  * The handshake between the processes of a computer. A process that lacks its mark would take zxids
- * for fencing tokens, which are out of order with the others' (docs/decisions/fencing-tokens.md).
+ * for fencing tokens, which are out of order with the others'
+ * (docs/decisions/services.md#fencing-tokens).
  */
 import type { ClientMessage } from '@quorate/protocol';
 import type { Acceptor, Logger } from '@quorate/system/internal';

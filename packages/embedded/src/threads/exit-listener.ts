@@ -1,5 +1,5 @@
 /**
- * Stands in for `close` if the process exits without it (docs/service/reference.md).
+ * Stands in for `close` if the process exits without it (docs/service/where-it-runs.md).
  *
  * The service's event loop does not run during the `exit` event, but the server's thread does. So
  * the listener gives that thread its orders, and blocks until they are carried out.

@@ -95,7 +95,7 @@ const OVERHEAD_COST = 5;
 
 /**
  * The shares of the heap and of the container at which a measured process counts as full. Both are
- * judgements, and docs/service/reference.md states them. With larger shares, V8 or the kernel may
+ * judgements, and the option `memoryBytes` states them. With larger shares, V8 or the kernel may
  * end the process before a replica stops. Smaller ones refuse stored data that would fit, the more
  * so as a measurement includes garbage.
  */

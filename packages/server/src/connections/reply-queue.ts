@@ -6,8 +6,8 @@
  * order. A sync begins at once, and the reads behind it wait for it. A write is held until the
  * syncs before it are answered. Otherwise it could be applied before the reads in between.
  *
- * A sync with the xid of a ping renews a lease (docs/decisions/leases.md). Its reply follows those
- * of earlier requests, but no later request waits for it.
+ * A sync with the xid of a ping renews a lease (docs/decisions/clients.md#leases). Its reply
+ * follows those of earlier requests, but no later request waits for it.
  */
 import {
   assert,

@@ -1,8 +1,8 @@
 /**
  * Flow control for clients' writes: limits the bytes that a server has in flight on its links to
- * other servers (docs/decisions/write-window.md). Nothing overtakes a write on such a link. So
- * further writes wait in their *ports*, the client connections. There they delay no heartbeat, no
- * ACK, and no sync that renews another client's lease.
+ * other servers (docs/decisions/servers.md#write-window). Nothing overtakes a write on such a link.
+ * So further writes wait in their *ports*, the client connections. There they delay no heartbeat,
+ * no ACK, and no sync that renews another client's lease.
  *
  * A write enters the window when it is forwarded, and has *passed* once it has crossed the links;
  * the time on disks does not count. Each write that passes gives a sample of the bandwidth. The

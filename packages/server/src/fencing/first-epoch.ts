@@ -1,6 +1,6 @@
 /**
  * Chooses the epoch in which a new or restored store begins, so that its zxids exceed those of the
- * store that it replaces (docs/decisions/fencing-tokens.md).
+ * store that it replaces (docs/decisions/services.md#fencing-tokens).
  *
  * A restore takes the epoch of the present time, or the store's own if that is greater. It adds
  * 256, and 16 times the square root of the data's age in seconds. etcd's `--bump-revision` has the

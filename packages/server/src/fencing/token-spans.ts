@@ -1,6 +1,6 @@
 /**
  * Turns zxids into fencing tokens that rise across the loss of a store
- * (docs/decisions/fencing-tokens.md).
+ * (docs/decisions/services.md#fencing-tokens).
  *
  * A new store knows nothing of earlier tokens but the time. So a token should never be ahead of the
  * clock, in microseconds. Zxids are, because each election adds 2^32. The first txn of an epoch

@@ -1,6 +1,6 @@
 /**
  * Decides which txns the server of `file:` answers without a flush
- * (docs/decisions/locks-without-a-flush.md).
+ * (docs/decisions/storage.md#volatile-locks).
  *
  * A power loss ends all clients of that server. A txn is *volatile* if it changes only what the end
  * of their sessions removes anyway, and hands out no number but its zxid.

@@ -1,5 +1,5 @@
 /**
- * The virtual znodes from which a client reads a backup (docs/decisions/virtual-znodes.md).
+ * The virtual znodes from which a client reads a backup (docs/decisions/servers.md#virtual-znodes).
  *
  * A backup shows its reader nothing new: the reader must be allowed to read every znode and every
  * ACL, and gets only those sessions that ephemerals name. A local link has no privilege here,

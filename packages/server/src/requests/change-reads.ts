@@ -1,6 +1,6 @@
 /**
  * The virtual znodes from which a client reads the changes of a subtree
- * (docs/decisions/changes.md).
+ * (docs/decisions/clients.md#changes).
  *
  * A request never waits for a change, because it holds up all later ones of its connection. A turn
  * scans one read of the log. The store gets one read at a time, and pages from memory do not wait

@@ -1,5 +1,5 @@
 /**
- * Turns txns of the log into a page of changes (docs/decisions/changes.md).
+ * Turns txns of the log into a page of changes (docs/decisions/clients.md#changes).
  *
  * A page ends with the cursor at which its scan has ended, so progress never overtakes a change. It
  * has no session id and no ACL. The answer is OTHER_HISTORY unless the log has the cursor's zxid

@@ -1,6 +1,6 @@
 /**
- * The virtual znodes below `/zookeeper/quorate` (docs/decisions/virtual-znodes.md). They are in no
- * tree and no list of children, and a real znode at the same path hides them.
+ * The virtual znodes below `/zookeeper/quorate` (docs/decisions/servers.md#virtual-znodes). They
+ * are in no tree and no list of children, and a real znode at the same path hides them.
  *
  * Only a virtual znode has the czxid 0. Only an administrator gets the ids of expired sessions, and
  * `sessions` has only those ephemerals whose parents the client may list. Each server keeps an hour

@@ -1,4 +1,4 @@
-/** Turns the zxids of grants into fencing tokens (docs/service/fencing.md). */
+/** Turns the zxids of grants into fencing tokens (docs/service/locks.md#fencing-tokens). */
 import type { Client, ClientLogger } from '@quorate/client';
 import { isZooKeeperError, joinPath, type Zxid } from '@quorate/protocol';
 import { decodeSpans, NO_SPANS, TOKENS_PATH, type TokenSpans, tokenOf } from '@quorate/server/internal';

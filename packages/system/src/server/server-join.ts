@@ -1,6 +1,6 @@
 /**
  * The `join` option of a server. It asks a member for the configuration, follows as a non-member,
- * and then adds itself with an ordinary reconfig request (docs/decisions/joining-servers.md).
+ * and then adds itself with an ordinary reconfig request (docs/decisions/elections.md#joining).
  *
  * If a change gives a sid to another computer, the connections to the former one are closed, so
  * that its ACKs do not count.

@@ -1,6 +1,6 @@
 /**
  * Notices that somebody else has changed the directory of a store
- * (docs/decisions/what-a-store-can-tell.md). It runs for each write, so it makes few system calls.
+ * (docs/decisions/storage.md#torn-writes). It runs for each write, so it makes few system calls.
  *
  * Before a change and after a flush, the path must still lead to the lock and the open files. That
  * is checked in full only if the directory's ctime has changed, or after 0.5 s on a mount that may

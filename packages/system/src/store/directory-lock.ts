@@ -1,5 +1,5 @@
 /**
- * Locks a directory for as long as the process lives (docs/decisions/directory-lock.md).
+ * Locks a directory for as long as the process lives (docs/decisions/storage.md#directory-lock).
  *
  * The lock is a socket in the directory on which the holder listens, so it is released however the
  * process exits. It also works between containers that share the directory. A pid file would not,

@@ -1,6 +1,6 @@
 /**
- * The threads that make the calls of stores (docs/decisions/disk-threads.md). Node's own pool is
- * shared by the whole process, so a service that fills it would stop its server.
+ * The threads that make the calls of stores (docs/decisions/storage.md#disk-threads). Node's own
+ * pool is shared by the whole process, so a service that fills it would stop its server.
  *
  * A thread costs about 10 MB. So another starts only if a call has to wait, and idle ones end.
  *

@@ -1,6 +1,7 @@
 /**
- * Keeps the history of a store whose leader has lost writes of it (docs/decisions/lost-writes.md).
- * Its server, instance or replica of a machine follows once that is durable.
+ * Keeps the history of a store whose leader has lost writes of it
+ * (docs/decisions/histories.md#lost-writes). Its server, instance or replica of a machine follows
+ * once that is durable.
  */
 import type { LogStorage } from '@quorate/log';
 import { realClock } from '@quorate/ports';

@@ -1,5 +1,5 @@
 /**
- * Checks changes of the configuration (docs/decisions/reconfiguration.md).
+ * Checks changes of the configuration (docs/decisions/elections.md#reconfiguration).
  *
  * - OneChange: a leader proposes a change only after the one before it is committed.
  * - NewQuorumReady: a leader proposes a change only if a quorum of its voters has marked stores.

@@ -1,6 +1,6 @@
 /**
  * Derives the configurations in force from the proposed and committed txns alone
- * (docs/decisions/reconfiguration.md). It shares no code with the membership of `zab`.
+ * (docs/decisions/elections.md#reconfiguration). It shares no code with the membership of `zab`.
  *
  * A change is *pending* from its proposal, *decided* once a leader has committed it, and *complete*
  * once a txn of a later epoch is committed too. Only then may the old voters be stopped.

@@ -1,6 +1,6 @@
 /**
  * Checks FoundersAreNew: a server without a mark gets a vote only if no txn was committed before it
- * started. So it cannot have forgotten one (docs/decisions/founding-by-unanimity.md).
+ * started. So it cannot have forgotten one (docs/decisions/histories.md#founding).
  */
 import type { Sid, Status } from '@quorate/zab';
 import type { ReferenceHistory } from './reference-history.js';

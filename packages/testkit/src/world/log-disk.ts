@@ -180,9 +180,9 @@ export class LogDisk extends ServerDisk {
     if (this.#hasUnconfirmedWrites && part !== 'entry' && part !== 'snapshot' && after.damage === undefined) return;
     assert(after.damage !== undefined || isSame(before, after), 'a store notices what it has lost');
     // If a power loss also took the note on the last batch, that batch looks torn and the store
-    // cannot notice the loss (docs/decisions/what-a-store-can-tell.md). If the store has other
+    // cannot notice the loss (docs/decisions/storage.md#torn-writes). If the store has other
     // damage too, the other servers repair the loss, unless all of them have lost the batch
-    // (docs/decisions/mending.md). So only server 1's disk gets this fault.
+    // (docs/decisions/histories.md#mending). So only server 1's disk gets this fault.
     const isNoticed = after.damage !== undefined && after.salvage?.endIsKnown !== true && this.options.sid === 1;
     const isUnnoticed = endOf(after) < endOf(before) && !isNoticed;
     if (!isUnnoticed) this.#replace(disk);

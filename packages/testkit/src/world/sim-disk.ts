@@ -96,7 +96,7 @@ export class SimDisk extends ServerDisk {
 
   rot(part: Part, at: number): void {
     // Only server 1's disk forgets the end of its log. If every disk did, the loss would be
-    // undetectable (docs/decisions/mending.md).
+    // undetectable (docs/decisions/histories.md#mending).
     this.#content.rot(part, at, this.options.sid === 1);
     this.#replace(this.#content);
   }

@@ -1,6 +1,6 @@
 /**
  * Judges a server's own disk, and knows what the other servers say of theirs
- * (docs/decisions/sick-disks.md).
+ * (docs/decisions/elections.md#sick-disks).
  *
  * - A disk is *slow* if a write has stalled lately, whatever the other disks do.
  * - A server is *sick* if a quorum does without it, and is much quicker. So no server is sick if

@@ -1,6 +1,6 @@
 /**
  * An application's part in changing the members, held to its duties
- * (docs/decisions/reconfiguration.md).
+ * (docs/decisions/elections.md#reconfiguration).
  */
 import { formatConfig, formatZxid, type Zxid } from '@quorate/protocol/internal';
 import type { Reconfiguration } from '../application.js';

@@ -1,5 +1,5 @@
 /**
- * Founds an ensemble (docs/decisions/founding-by-unanimity.md). While it is LOOKING, a server with
+ * Founds an ensemble (docs/decisions/histories.md#founding). While it is LOOKING, a server with
  * a new store asks each other voter in turn whether its store is new too. If all are, the server
  * gains its vote.
  *

@@ -1,6 +1,7 @@
 /**
  * The leader's decisions about slow disks, its own and its learners'
- * (docs/decisions/sick-disks.md). It gives up on a disk only if a quorum can do without that disk.
+ * (docs/decisions/elections.md#sick-disks). It gives up on a disk only if a quorum can do without
+ * that disk.
  */
 import { HANG_CHECKS, STALL_CHECKS } from '../disk/checks.js';
 import type { DiskCheckContext } from '../disk/disk-watch.js';

@@ -125,7 +125,7 @@ export class LeaderWatch {
 
   /**
    * Tells the other voters that the leader is silent, and keeps following it. A follower sends no
-   * other FOLLOWING notification unasked (docs/decisions/election-timeouts.md).
+   * other FOLLOWING notification unasked (docs/decisions/elections.md#timeouts).
    */
   #doubt(): void {
     const { sid, config } = this.#peer;

@@ -1,6 +1,7 @@
 /**
- * Decides what a learner does about its own slow disk or bad link (docs/decisions/sick-disks.md).
- * It steps aside only if the other voters can serve without it.
+ * Decides what a learner does about its own slow disk or bad link
+ * (docs/decisions/elections.md#sick-disks). It steps aside only if the other voters can serve
+ * without it.
  */
 import type { DiskCheckContext } from '../disk/disk-watch.js';
 import type { RoleHost } from '../role.js';
@@ -12,7 +13,7 @@ import { type LinkState, LinkWatch, PROBE_TAG } from './link-watch.js';
 /**
  * The least time by which this learner's disk must trail the quorum's commits for that lag to count
  * against it. The unit is the disk check, normally 100 ms. A learner whose lags add up becomes
- * *sick*, and closes its clients' connections (docs/decisions/sick-disks.md).
+ * *sick*, and closes its clients' connections (docs/decisions/elections.md#sick-disks).
  *
  * The value is a judgement between 1, which applies to a leader, and the 15 checks after which a
  * write has stalled. With a smaller value, clients would lose their connections for a delay that

@@ -1,6 +1,6 @@
 /**
- * Judges a learner's link to its leader (docs/decisions/sick-disks.md). Behind a narrow link,
- * messages keep arriving, and nothing in them shows their age. So the learner times a SYNC.
+ * Judges a learner's link to its leader (docs/decisions/elections.md#sick-disks). Behind a narrow
+ * link, messages keep arriving, and nothing in them shows their age. So the learner times a SYNC.
  *
  * A slow reply alone proves nothing, because the leader waits for its quorum. But the reply is due
  * before the commit of any later txn. If a txn arrives long after the SYNC was sent, and even its

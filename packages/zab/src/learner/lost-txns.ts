@@ -1,6 +1,6 @@
 /**
  * Save, then follow: what a learner does if its leader has lost a committed txn
- * (rule 61, docs/decisions/lost-writes.md).
+ * (rule 61, docs/decisions/histories.md#lost-writes).
  *
  * The learner acts only when the leader's history arrives, because a leader may still step down for
  * its ACKEPOCH. It then leaves, and has its own history saved. From then on it asks for a snapshot.

@@ -1,6 +1,6 @@
 /**
- * The configurations in a server's history (docs/decisions/reconfiguration.md). They follow from
- * its snapshot and its log, so the store keeps nothing else about them.
+ * The configurations in a server's history (docs/decisions/elections.md#reconfiguration). They
+ * follow from its snapshot and its log, so the store keeps nothing else about them.
  *
  * The first configuration repeats the one in force. So it overrides a server's options even before
  * that server knows that it is committed.

@@ -1,6 +1,6 @@
 /**
- * A server's knowledge of its ensemble's members (docs/decisions/reconfiguration.md). It has two
- * sources:
+ * A server's knowledge of its ensemble's members (docs/decisions/elections.md#reconfiguration). It
+ * has two sources:
  *
  * - Its own history. A leader takes its quorums from this alone, and safety rests on that.
  * - The notifications of other servers. They tell a server that has missed changes whom to ask and

@@ -89,7 +89,7 @@ export class Autopilot {
   /**
    * Asks the new voters, and returns true once the promoted ones and a quorum have answered. A
    * computer may have died in silence, and a change cannot be withdrawn
-   * (docs/decisions/reconfiguration.md).
+   * (docs/decisions/elections.md#reconfiguration).
    */
   #haveAnswered(next: Config, promoted: readonly Sid[]): boolean {
     const { directory } = this.#options;

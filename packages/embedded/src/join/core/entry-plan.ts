@@ -1,6 +1,6 @@
 /**
  * Decides whether an instance without a sid joins an ensemble, founds one, or waits
- * (docs/decisions/an-ensemble-inside-a-service.md).
+ * (docs/decisions/services.md#members).
  *
  * An instance joins only an ensemble that its own `members` lead to. A caller may belong to another
  * deployment, so it can prevent a founding and nothing else.
@@ -97,7 +97,7 @@ function planFounding(self: Entrant, survey: Survey, rules: FoundingRules): Entr
 
 /**
  * Returns the plan of a founding voter whose ensemble has never had a leader, if another founder
- * has vanished. The first election needs them all (docs/decisions/founding-by-unanimity.md).
+ * has vanished. The first election needs them all (docs/decisions/histories.md#founding).
  */
 export function planUnfounded(self: Entrant, founders: readonly string[], survey: Survey, rules: FoundingRules): EntryPlan | undefined {
   const lost = founders.find((founder) => founder !== self.id && !survey.present.some(({ id }) => id === founder));

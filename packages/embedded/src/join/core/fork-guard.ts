@@ -1,6 +1,6 @@
 /**
  * Stops the server of an instance whose history has forked from that of its ensemble
- * (docs/decisions/forks-and-recovery.md).
+ * (docs/decisions/histories.md#forks).
  */
 import type { Server } from '@quorate/server';
 import type { Directory } from './directory.js';

@@ -1,6 +1,6 @@
 /**
  * Keeps the timeline of an instance's store, and decides which of two instances gives way if they
- * must not both serve (docs/decisions/forks-and-recovery.md).
+ * must not both serve (docs/decisions/histories.md#forks).
  *
  * A copy cannot be detected while it cannot reach the ensemble. The proof that an ensemble has the
  * last commit of a store reaches back 32 epochs.

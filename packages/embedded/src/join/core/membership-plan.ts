@@ -1,6 +1,6 @@
 /**
  * Decides which instances of a service are members, and which members vote
- * (docs/decisions/an-ensemble-inside-a-service.md).
+ * (docs/decisions/services.md#members).
  *
  * - Only a synchronized member gains a vote.
  * - The voters change only if a quorum of the new ones is synchronized and stays.

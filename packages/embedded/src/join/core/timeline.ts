@@ -1,6 +1,6 @@
 /**
  * Detects that two instances of one ensemble have different histories
- * (docs/decisions/forks-and-recovery.md).
+ * (docs/decisions/histories.md#forks).
  *
  * Zab cannot, because it trusts its stores. If a quorum starts from copies of older stores, it
  * elects a leader of its own and continues from the past. Such a fork leaves a trace: a new epoch

@@ -1,6 +1,6 @@
 /**
  * Knows if a process of the service takes zxids for fencing tokens: a program without
- * a coordinator (docs/decisions/fencing-tokens.md).
+ * a coordinator (docs/decisions/services.md#fencing-tokens).
  *
  * The leader sets the tokens' offset to 0 before such a process can write, because its greeting
  * arrives before it opens a channel of Zab.

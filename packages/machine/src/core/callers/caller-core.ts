@@ -1,7 +1,7 @@
 /**
- * A caller of a machine (docs/decisions/callers.md). It has a session and numbers its commands as a
- * replica does, so the log applies them once and in order. But it reads no entry: a replica tells
- * it what the ledger has for its session.
+ * A caller of a machine (docs/decisions/services.md#callers). It has a session and numbers its
+ * commands as a replica does, so the log applies them once and in order. But it reads no entry: a
+ * replica tells it what the ledger has for its session.
  *
  * A query is an entry too, so it sees every completed command. Only the coordinator's queues have
  * queries. After each new connection the caller asks before it sends, because servers that have

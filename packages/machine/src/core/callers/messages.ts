@@ -1,7 +1,7 @@
 /**
- * The messages between a caller and the replicas (docs/decisions/callers.md). A request travels in
- * the header of an entry, where no rule of the log looks. An answer replaces the one before it, so
- * it repeats everything that the caller has not confirmed.
+ * The messages between a caller and the replicas (docs/decisions/services.md#callers). A request
+ * travels in the header of an entry, where no rule of the log looks. An answer replaces the one
+ * before it, so it repeats everything that the caller has not confirmed.
  */
 import type { Outcome } from '../state/outcome.js';
 import { pack, type Token, unpackAll } from '../values/tokens.js';

@@ -1,4 +1,4 @@
-/** Owns the role of a caller, and decides when it changes (docs/decisions/callers.md). */
+/** Owns the role of a caller, and decides when it changes (docs/decisions/services.md#callers). */
 import type { Clock } from '@quorate/ports';
 import { assert } from '@quorate/protocol/internal';
 import { NEXT_ROLE, type Role, type RoleEvent } from './role.js';

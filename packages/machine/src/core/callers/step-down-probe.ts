@@ -1,7 +1,7 @@
 /**
- * Decides when a *stand-in* is no longer needed (docs/decisions/callers.md). A stand-in is a
- * process that normally only calls a state machine, but has loaded a replica of its own because no
- * other replica answered in time. Stepping down frees that replica's memory.
+ * Decides when a *stand-in* is no longer needed (docs/decisions/services.md#callers). A stand-in is
+ * a process that normally only calls a state machine, but has loaded a replica of its own because
+ * no other replica answered in time. Stepping down frees that replica's memory.
  *
  * That another replica exists is not enough, because its event loop may be busy with a long task.
  * So the stand-in picks one, the *candidate*, and sends it empty requests through the log: the
@@ -21,7 +21,7 @@
  * - The score is never negative. A positive score or an awaited probe has a candidate.
  * - The needed score is between `PROMPT_ANSWERS` and `RELAPSE_MS / PROBE_MS`.
  *
- * The three constants are judgements. docs/service/reference.md states the times that they give.
+ * The three constants are judgements. The option `standIn` states the times that they give.
  */
 import { type Clock, pick, type Random, randomBelow, type Timer } from '@quorate/ports/internal';
 import { assert } from '@quorate/protocol/internal';

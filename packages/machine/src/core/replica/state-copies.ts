@@ -1,5 +1,5 @@
 /**
- * Applies the log to the two copies of a replica's state (docs/decisions/machines.md).
+ * Applies the log to the two copies of a replica's state (docs/decisions/services.md#machines).
  *
  * The *live* copy gives the results of commands, and answers queries. The *trailing* copy applies
  * each entry a second time. It can stand still while it is walked for a digest or a snapshot, so
@@ -45,7 +45,7 @@ const LIVE_STEPS_MAX = 32;
 
 /**
  * The overrun of a time slice at which a command counts as slow, and wakes the trailing copy. The
- * value is a judgement, and docs/machines/reference.md states it. With a smaller one, a pause for
+ * value is a judgement, and `MachineReplica` states it. With a smaller one, a pause for
  * garbage collection wakes the copy for good. With a larger one, slower commands are repeated at
  * some later time, and delay unrelated calls.
  */

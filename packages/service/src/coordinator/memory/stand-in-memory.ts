@@ -80,7 +80,7 @@ const BACKOFF_MS = 30_000;
 const BACKOFF_MS_MAX = 600_000;
 
 /**
- * The least time between two warnings; docs/service/reference.md promises one a minute. A refused
+ * The least time between two warnings; the option `standIn` promises one a minute. A refused
  * instance tries again every few seconds, so a shorter time floods the log. A longer one leaves
  * waiting calls unexplained.
  */

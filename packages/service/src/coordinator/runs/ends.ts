@@ -1,5 +1,5 @@
 /**
- * The ends of a run, and what each costs (docs/service/reference.md). Jobs, workers and the machine
+ * The ends of a run, and what each costs (docs/service/queues.md). Jobs, workers and the machine
  * of a queue all ask here. Another answer for `exit: 'lost'` needs a new version of it.
  */
 

@@ -1,6 +1,6 @@
 /**
  * Keeps the data of several voters from silently becoming several ensembles of one
- * (docs/decisions/backups-found-ensembles.md). The options of a member may name only that member,
+ * (docs/decisions/histories.md#restores). The options of a member may name only that member,
  * because its store has recorded the others. Data that founds a new ensemble loses that record.
  */
 import { connect } from 'node:net';

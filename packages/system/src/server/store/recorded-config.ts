@@ -1,6 +1,6 @@
 /**
  * Reconciles a store's recorded configuration with its server's options
- * (docs/decisions/joining-servers.md).
+ * (docs/decisions/elections.md#joining).
  */
 import { realClock } from '@quorate/ports';
 import { epochOf, handOutTo, membersOf } from '@quorate/protocol/internal';

@@ -1,5 +1,6 @@
 /**
- * Decides what a connection to a lock says about its holder (docs/decisions/directory-lock.md).
+ * Decides what a connection to a lock says about its holder
+ * (docs/decisions/storage.md#directory-lock).
  *
  * A kernel finds a listener by the inode that it has in memory. Another kernel, or another mount of
  * the same folder, has another such inode, and refuses the connection although the holder lives.

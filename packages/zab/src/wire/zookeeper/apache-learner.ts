@@ -9,7 +9,7 @@
  * then raise the epoch. So txns follow only a snapshot, each with a COMMIT.
  *
  * A quorum may still lack these txns. No client sees them, because UPTODATE is never sent
- * (docs/decisions/a-history-for-apaches.md).
+ * (docs/decisions/servers.md#passing-history).
  *
  * The transfer may take any time, because each piece that the connection takes counts as a
  * heartbeat. After the last one, the follower has initLimit to store the snapshot.

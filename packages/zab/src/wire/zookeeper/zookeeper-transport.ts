@@ -66,7 +66,7 @@ const ANSWER_TIMEOUT_MS_DEFAULT = 5_000;
 /**
  * Builds a Zab transport that speaks ZooKeeper's peer protocol, over an election stream and a
  * quorum stream to each server. Quorate servers use it among themselves, and to elect and follow
- * Apache servers (docs/decisions/peers-in-zookeepers-bytes.md).
+ * Apache servers (docs/decisions/servers.md#apache-peers).
  *
  * This protocol detects neither lost nor corrupt bytes, and authenticates nobody. It relies on TCP,
  * TLS and `AuthenticatedStreams` for that.

@@ -1,5 +1,5 @@
 /**
- * The machine of a limiter (docs/decisions/queues-and-limits.md). A permit counts for a rate from
+ * The machine of a limiter (docs/decisions/services.md#queues). A permit counts for a rate from
  * its grant until `perMs` after its start was reported.
  *
  * Frozen: stored logs of version 2 are replayed, so nothing in this folder may change what it does.

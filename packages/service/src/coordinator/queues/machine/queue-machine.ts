@@ -1,5 +1,5 @@
 /**
- * The machine of a queue (docs/decisions/queues-and-limits.md). It assigns tasks by itself,
+ * The machine of a queue (docs/decisions/services.md#queues). It assigns tasks by itself,
  * so a task starts with the entry that adds it, or with the one that frees a slot. A command that
  * version 1 has takes its arguments too, because it may be on its way when version 2 begins.
  *

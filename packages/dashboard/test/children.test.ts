@@ -1,7 +1,7 @@
 import type { Client } from 'quorate';
 import { expect, test, vi } from 'vitest';
 import { Reader } from '../src/reader.js';
-import { ChildLists, type ChildQuery, LIST_BYTES_MAX, LISTS_MAX, LISTING_MS_MAX } from '../src/tree/children.js';
+import { ChildLists, type ChildQuery, LIST_BYTES_MAX, LISTING_MS_MAX, LISTS_MAX } from '../src/tree/children.js';
 import { inVirtualTime } from './support/virtual.ts';
 
 /** Returns names in an order that is not theirs. */

@@ -7,14 +7,14 @@ import { ROOT } from '../../scripts/workspace.mjs';
 
 /** Each link of a message, with words of the cure that its reader needs there. */
 const CURES: Readonly<Record<string, readonly string[]>> = {
-  '"Choose a store or a backup" in docs/operating/recovery.md': ['--before-damage'],
+  '"Choose a store or a backup" in docs/operating/recovery.md': ['quorate doctor', '(#the-writes-before-the-damage)'],
   '"If a leader has lost writes" in docs/operating/recovery.md': ['lost-writes-', 'quorate backup'],
   '"Permanent loss of quorum" in docs/operating/recovery.md': ['--abandon-voters'],
   '"After a split" in docs/operating/recovery.md': ['initialize'],
   '"If Apache\'s servers lose writes" in docs/operating/from-apache.md': ['version-2'],
   '"Recovery" in docs/machines/operating.md': ['DIVERGED', 'two copies'],
   '"Timers" in docs/machines/acting.md': ['migrate'],
-  '"Restarts and lost disks" in docs/machines/running.md': ['abandon'],
+  '"Restarts and lost disks" in docs/machines/running.md': ['a copy of the chosen one'],
 };
 
 /** The verdicts of the test kit name a rule by its number, which zab-page.test.ts keeps stable. */

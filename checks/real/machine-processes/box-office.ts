@@ -63,7 +63,7 @@ export class BoxOffice implements AsyncDisposable {
   }
 
   start(sid: number): void {
-    const env = { ...process.env, SID: String(sid), PORT: String(this.#ports[sid - 1]), QUORATE: this.#hosts };
+    const env = { ...process.env, SID: String(sid), PORT: String(this.#ports[sid - 1]), QUORATE: this.#hosts ?? 'file:./dev-only' };
     const child = spawn(process.execPath, [this.#program], { cwd: this.#folder, env, stdio: ['ignore', 'ignore', 'pipe'] });
     let errors = '';
     child.stderr.on('data', (text) => {

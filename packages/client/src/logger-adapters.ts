@@ -15,9 +15,10 @@ const OTHER_LEVELS = 'a function (if yours has other levels, pass { info, warn, 
  * Adapts a logger of winston. Each line is one string, with its fields, and with the stack and the
  * causes of its error. So a wrapper that masks strings sees all of it.
  *
- * A format therefore finds no fields. If yours needs them, pass your own `{ info, warn, error }`,
- * and catch what `JSON.stringify` throws at a cycle or a bigint. Further lines are indented, so
- * mask a secret of several lines line by line. Control characters other than tabs are escaped.
+ * The string goes to the method of its level, without a second argument. So a format finds no
+ * fields. If yours needs them, pass your own `{ info, warn, error }`, and catch what
+ * `JSON.stringify` throws at a cycle or a bigint. Further lines are indented, so mask a secret of
+ * several lines line by line. Control characters other than tabs are escaped.
  *
  * A cause that is no `Error` is left out. Of a thrown object that is none, the string has only
  * `name`, `message`, `code`, `errno`, `status`, `statusText`, `reason`, `error` and `errors`. It

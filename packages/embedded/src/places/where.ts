@@ -53,28 +53,33 @@ export interface SessionSource {
  * other files. In a folder that a build deletes, a link, a mount and `node_modules/.cache` pass,
  * and an existing store goes on with a warning. On NFS and similar mounts, `backup` and `doctor`
  * work from both sides, and a start after a reboot needs space for a copy of one file of the log.
- * If the directory is replaced, the host acknowledges nothing more, and fencing tokens go on
- * rising.
+ * If the directory is removed, replaced or overwritten, the host logs an error and acknowledges
+ * nothing more, unless it misses a copy during a write. Fencing tokens go on rising. A process goes
+ * on if its own release is deleted.
  *
- * A stopped guest loses its holds when its session expires. A blocked event loop harms no other
- * process, even in the host. If the host is stopped, the others log its pid after about 2 s, and
- * their tasks abort after two thirds of a session. If a guest is blocked, the next one takes over
- * half a second later. On macOS, the host cannot notice that a worker thread has ended. Two seconds
- * after its start, a host logs what sessions hold whose death it cannot prove. A change of host
- * does not restart their timeout, except on a stalling disk or after a pause of hours.
+ * A stopped guest, or a process whose event loop is blocked, loses its holds when its session
+ * expires. That harms no other process, even if the host is blocked. If the host is stopped, the
+ * others report its pid in their log and `health` after about 2 s, and their tasks abort after two
+ * thirds of a session. Its own tasks abort when it continues.
+ *
+ * A take-over is logged as a warning only if it takes long. If a guest is blocked, the next one
+ * takes over half a second later. On macOS, the host cannot notice that a worker thread has ended.
+ * Two seconds after its start, a host logs what sessions hold whose death it cannot prove. A change
+ * of host does not restart their timeout, except on a stalling disk or after a pause of hours.
  *
  * Opening waits for a take-over or a silent host until its `signal` aborts. It waits for a slow
  * server as long as a session lasts, and logs that after 4 s. It rejects after 4 s of refused
  * connections. The host's `close` waits 10 s for its server, and then resolves with a warning.
  *
  * With `join`, options cannot be functions, except `logger`, `resolve` and `tlsFiles`, because they
- * move to a thread. Every process keeps such a thread. `health` includes the member's readiness,
- * but with a degraded disk the coordinator keeps its locks and goes on. A host that gets SIGTERM or
- * SIGINT retires the member, and no process of its computer is ready until another has taken over.
- * nodemon restarts a joining instance a few times, because that writes `instance.json`. For
- * `metrics` or `webSocket`, the thread loads the installed `prom-client` and `ws`. In a bundle or
- * under Plug'n'Play, your thread runs them, so those ports wait for your event loop, and the
- * `nodejs_` metrics describe your thread.
+ * move to a thread. The processes of a computer need the same options, and each keeps such a
+ * thread. Opening logs what it waits for. `health` includes the member's readiness, but with a
+ * degraded disk the coordinator keeps its locks and goes on. A host that gets SIGTERM or SIGINT
+ * retires the member, and no process of its computer is ready until another has taken over. nodemon
+ * restarts a joining instance a few times, because that writes `instance.json`. For `metrics` or
+ * `webSocket`, the thread loads the installed `prom-client` and `ws`. In a bundle or under
+ * Plug'n'Play, your thread runs them, so those ports wait for your event loop, and the `nodejs_`
+ * metrics describe your thread.
  *
  * Under `--permission`, a directory is refused with the flags that are missing. A permission that
  * is dropped later stops no running server. Outside the directory, the threads flush its parents,
@@ -84,7 +89,7 @@ export interface SessionSource {
  * it logs in both with and without that. `sasl` uses the exact password. A coordinator moves to the
  * leader a second or two after each election, which the log shows as a lost connection. The check
  * for different standalone servers waits a second for a silent address, so give a `signal` more
- * time than that.
+ * time than that. There is no such check if a member of an ensemble answers.
  */
 export type Where = string | URL | { readonly join: JoinOptions } | SecuredServers | MediumServers | SessionSource;
 

@@ -1,4 +1,7 @@
-/** The libraries of a server in a worker thread, whose program has no copies of them. */
+/**
+ * The libraries of a server in a worker thread, whose program has no copies of them, because
+ * `npm update` and `npm audit` would not reach those.
+ */
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { ownLibraries, type ServerLibraries } from '@quorate/system/internal';
 import { borrowLibraries } from './lent-libraries.js';

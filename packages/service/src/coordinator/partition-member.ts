@@ -58,8 +58,9 @@ export interface Partitions<Data> {
    * Returns the partition of a key. It is the same in every process and release.
    *
    * The order of the list does not matter. The time of a call grows with the number of partitions.
-   * An instance that has not called this yet restarts its tasks at the first call. It starts none
-   * until the `signal` of each former run has aborted.
+   * When the last earlier instance with another list has gone, this one restarts its tasks, and
+   * logs that. If it has not called this method by then, it does so at the first call. It starts no
+   * task until the `signal` of each former run has aborted.
    *
    * @throws RecipeError CONFLICT while an instance that has begun earlier has a list that gives
    * this key another partition, and then until the tasks of this instance have been restarted.

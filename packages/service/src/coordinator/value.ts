@@ -57,17 +57,19 @@ type Previous<T, Input> = [Exclude<T, undefined>] extends [Input] ? T : Input | 
  * loop over it gets the current value and each later one.
  *
  * If changes follow each other quickly, an instance may see only the last. A call whose change was
- * already sent waits for its outcome, even if its `signal` aborts. Data that JSON would lose is
- * refused, as by `Queue.add`.
+ * already sent waits for its outcome, even if its `signal` aborts. If the coordinator closes during
+ * a call, that either finishes or rejects with DISPOSED. Data that JSON would lose is refused, as
+ * by `Queue.add`.
  */
 export interface Value<T, Input = T> extends AsyncIterable<T>, AsyncDisposable {
   /**
-   * The newest value that this instance knows. It stays during an outage. When the callback of a
-   * lock, a limiter, a task, a job or a leader begins, it has the changes from before its grant.
+   * The newest value that this instance knows, including its own changes. It stays during an
+   * outage. When the callback of a lock, a limiter, a task, a job or a leader begins, it has the
+   * changes from before its grant.
    *
-   * The callback waits for those, and its grant is then checked again. A lock's `signal` and
-   * `timeoutMs` end that wait too. Without `initial`, this is undefined until somebody sets the
-   * value. Do not modify it.
+   * The callback waits for those, if there are any, and its grant is then checked again. A lock's
+   * `signal` and `timeoutMs` end that wait too. Without `initial`, this is undefined until somebody
+   * sets the value. Do not modify it.
    */
   readonly current: T;
   /** Returns the value with every change that any instance has made before the call. */

@@ -8,10 +8,11 @@
  * Neither that global nor the key of the active span is documented. So a global of another form is
  * ignored, and the first span of a coordinator tries the key.
  *
- * Without a context manager, the coordinator warns once, and makes no spans. Background work has
- * none, and neither has a leader, whose task may last for months. The spans of a lock's callback
- * are below `lock.hold`. A call that serves several requests is below the span of the first. The
- * link from a task to its `add` takes 55 bytes in the task.
+ * Without a context manager, the coordinator warns once, and its calls to a server get no spans.
+ * Background work has none, and neither has a leader, whose task may last for months. The spans of
+ * a lock's callback are below `lock.hold`. Those of a limiter's task are below the caller's span. A
+ * call that serves several requests is below the span of the first. The link from a task to its
+ * `add` takes 55 bytes in the task.
  */
 import { type TracingChannelSubscribers, tracingChannel } from 'node:diagnostics_channel';
 import type { ContextManager, Link, Span, SpanOptions, TracerProvider } from '@opentelemetry/api';
@@ -137,7 +138,12 @@ export class Tracing implements Telemetry {
   }
 }
 
-/** Follows https://opentelemetry.io/docs/specs/semconv/messaging/messaging-spans/ for queues. */
+/**
+ * Follows https://opentelemetry.io/docs/specs/semconv/messaging/messaging-spans/ for queues. An
+ * `add` is a producer and a run a consumer. `messaging.system` is `quorate`,
+ * `messaging.destination.name` is the queue, and `messaging.message.id` is the task. A run also has
+ * `quorate.attempt`.
+ */
 function optionsOf(activity: Activity, name: string | undefined, task: ObservedTask | undefined): SpanOptions {
   const named = name === undefined ? {} : { 'quorate.name': name };
   if (activity !== 'queue.add' && task === undefined) return { attributes: named, root: activity === 'job' };

@@ -30,7 +30,8 @@ export interface JobHandle {
    *
    * A history has at most 16 KiB. Old stacks are dropped first, and then old runs. `error` and
    * `cause` are cut at 1 kB each, and `stack` at 2 kB. Everybody who may read the job's znode can
-   * read them. A postponed run has the outcome `failed`.
+   * read them. A postponed run has the outcome `failed`. Another instance logs the death of a run
+   * when the session of the dead one has ended.
    */
   history(options?: AbortOptions): Promise<(PastRun | SkippedTimes)[]>;
   /**
@@ -42,14 +43,17 @@ export interface JobHandle {
    * waits for its retry, that retry begins now. The schedule and a pause stay as they are.
    */
   runNow(options?: AbortOptions): Promise<void>;
-  /** Lets no instance begin a run until `resume`, except for `runNow`. A run in progress ends. */
+  /**
+   * Lets no instance begin a run until `resume`, except for `runNow`. A run in progress goes on.
+   * Like `resume`, it resolves when it is stored.
+   */
   pause(options?: AbortOptions): Promise<void>;
   resume(options?: AbortOptions): Promise<void>;
   isPaused(options?: AbortOptions): Promise<boolean>;
   /**
    * Stops the job in this instance, and deletes all that is stored of it. A run in any instance is
-   * aborted, and awaited. If that run calls it, it resolves at once, and the job goes afterwards.
-   * An instance that still schedules the job begins it anew.
+   * aborted, and awaited until `signal` aborts. If that run calls it, it resolves at once, and the
+   * job goes afterwards. An instance that still schedules the job begins it anew.
    *
    * One write deletes all, so a caller that dies leaves the job whole. Until a job that has left
    * the code is deleted, the dashboard warns that nobody runs it. `deleteall` of a shell leaves a

@@ -11,27 +11,31 @@ import type { NamedRules } from './job-planner.js';
  * A cron expression, an interval, or a single time.
  *
  * `0/5` is a step, as in Spring and Quartz. Sunday is 0 or 7, and words like `@daily` work. AWS's
- * six fields are refused, and so is a numbered weekday with `?` as the day, which is another day in
- * Quartz. An interval runs at its multiples since 1970, so the first run may come at once. With
- * `catchUp: false`, a `Date` that is over a minute past is skipped. Times before the job was first
- * scheduled are not missed.
+ * six fields are refused, and so is a numbered weekday with `?` as the day, because 2 is Monday in
+ * Quartz and AWS, and Tuesday in cron and Spring. An interval runs at its multiples since 1970, so
+ * the first run may come at once. With `catchUp: false`, a `Date` that is over a minute past is
+ * skipped. The znodes of such a job stay after it has run. Times before the job was first scheduled
+ * are not missed.
  *
  * Times before a new schedule belong to the old one. The new one is stored only when none of those
- * waits to be caught up. If the instance restarts before that, it applies from the restart. After a
- * rollback, the first run of the former schedule may be ten seconds late. Another `Date` runs only
- * if it is later than all times that the job has run or skipped, and than the start of the previous
- * schedule. Otherwise the log warns.
+ * waits to be caught up, which a run, a retry or a pause can delay. If the instance restarts before
+ * that, it applies from the restart. Only instances with the schedule that applies run the job. If
+ * they all stop, the others take over with their own, at its next time at the latest. That run is
+ * then ten seconds late. Another `Date` runs only if it is later than all times that the job has
+ * run or skipped, and than the start of the previous schedule. Otherwise the log warns.
  *
  * Times that a clock ran up to three hours early do not run again. After a larger error, future
  * entries leave the history, and these times can run twice:
  *
  * - Those that ran early, except the last, unless they all ran within three hours.
- * - Past times, if the clock of the ensemble's leader is over three hours behind too.
+ * - Past times, if the clocks of an instance and of the ensemble's leader are both over three hours
+ *   behind. With `file:`, those are one clock.
  * - Any time, if a clock goes far wrong while the job is still ahead.
  * - The last scheduled time, if the last run was one by `runNow`.
  *
  * If clocks are corrected one by one, the job and its requested runs may wait for its next time, or
- * for a restart of one instance. An instance whose clock is behind may begin a retry too early.
+ * for a restart of one instance. An instance whose clock alone is behind repeats no scheduled time,
+ * but may begin a requested run, and may begin a retry too early.
  */
 export type JobSchedule = string | { readonly everyMs: number } | Date;
 
@@ -40,8 +44,9 @@ export interface JobOptions extends RetryOptions {
    * The zone of a cron expression: an IANA name like `'Europe/Berlin'`, or a fixed offset like
    * `'+01:00'`. The default is `'UTC'` on every machine.
    *
-   * Names without today's summer time (`EST`, `MST`, `SystemV`), ambiguous ones (`BST`, `CST`,
-   * `IST`) and those with a reversed sign (`Etc/GMT-3`, `UTC+1`) are refused.
+   * Names without today's summer time (`EST`, `MST`, `SystemV`), ambiguous ones (`ACT`, `ART`,
+   * `AST`, `BST`, `CST`, `ECT`, `IST`, `MIT`, `NST`, `SST`) and those with a reversed sign
+   * (`Etc/GMT-3`, `UTC+1`) are refused. For example, Node takes `BST` for Bangladesh.
    *
    * A fixed time that the change in spring leaves out runs right after it, and several run ten
    * seconds apart. In autumn, it runs only the first time. A schedule whose second, minute or hour
@@ -49,8 +54,9 @@ export interface JobOptions extends RetryOptions {
    * times in autumn. So does any schedule if the clocks change by three hours or more.
    *
    * If the zone data of instances differ by up to three hours, a local time runs once, where it
-   * comes first. A schedule with an interval, a range or over two values for its minutes runs at
-   * the times of both.
+   * comes first, even if that instance has the old data. If instances start or stop between two
+   * times that are a few hours apart at most, that day can have one run more or less. A schedule
+   * with an interval, a range or over two values for its minutes runs at the times of both.
    */
   readonly timeZone?: string | undefined;
   /**

@@ -24,8 +24,8 @@ const RETRY_MS = 30_000;
 /** A job that this instance schedules. */
 export interface Job extends JobHandle {
   /**
-   * Stops scheduling the job in this instance, and resolves when its run here has ended. If that
-   * run calls it, it resolves at once.
+   * Stops scheduling the job in this instance, and resolves when its run here has ended. That wait
+   * has no limit. If that run calls it, it resolves at once.
    */
   stop(): Promise<void>;
 }

@@ -25,7 +25,10 @@ export interface Limit {
  * one has forgotten.
  */
 export interface LimiterOptions extends Limit {
-  /** A limit on the calls of all keys together. The keys take turns at it. */
+  /**
+   * A limit on the calls of all keys together. The keys take turns at it. A task starts when both
+   * limits allow it. The `limit` of a queue has no such part.
+   */
   readonly total?: Limit | undefined;
 }
 

@@ -20,7 +20,10 @@ const DECIDES_MS = 2 * HOLD_MS;
 const PAUSE_MS_MIN = 100;
 const PAUSE_MS_MAX = 5_000;
 
-/** The least time between the ends of any two pauses, because each costs writes. */
+/**
+ * The least time between the ends of any two pauses, because each costs writes. So at most 200
+ * pauses of a worker end in a second.
+ */
 const SPACING_MS = 5;
 
 /** The starts that the queue's rate allows for each pause, of which the pause uses up one. */

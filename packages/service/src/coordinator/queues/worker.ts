@@ -62,7 +62,8 @@ export interface WorkOptions<T = unknown> extends RetryOptions {
    *
    * If its instance shuts down, blocks or dies, or if it may have noticed an abort, it is called
    * again, until it has seen four deaths. In a queue at 1.5 times its memory limit, tasks wait
-   * until it has caught up. A full queue soon keeps only the beginning of each error.
+   * until it has caught up. A full queue soon keeps only the beginning of each error, but the
+   * worker's log has all of it.
    */
   readonly onFailed?: ((task: FailedTask<T>) => unknown) | undefined;
 }

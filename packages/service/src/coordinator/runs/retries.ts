@@ -52,7 +52,11 @@ export class NonRetriableError extends Error {
   }
 }
 
-/** The error of a task that chooses the pause before its next attempt. */
+/**
+ * The error of a task that chooses the pause before its next attempt. As with any retry of a job,
+ * that attempt may begin long after it was due. It is dropped if the job's next time comes first,
+ * except with `catchUp: 'all'`.
+ */
 export class RetryAfterError extends Error {
   override readonly name = 'RetryAfterError';
   readonly delayMs: number;
@@ -66,7 +70,10 @@ export class RetryAfterError extends Error {
   }
 }
 
-/** The error of a task that is to run again later, and uses up no attempt. */
+/**
+ * The error of a task that is to run again later, and uses up no attempt. A task may throw it
+ * without a limit.
+ */
 export class PostponeError extends Error {
   override readonly name = 'PostponeError';
   readonly delayMs: number;

@@ -120,7 +120,8 @@ export const KNOWN: readonly KnownDifference[] = [
     },
   },
   {
-    // ZOOKEEPER-2623: a client must not hang, or bring down the ensemble.
+    // ZOOKEEPER-2623: a client must not hang, or bring down the ensemble. Apache's followers cannot
+    // read the txn of a passing check. It answers a failing one, and keeps the connection.
     row: '`check` outside a multi',
     after: 'write',
     explain({ theirs, ours }, { step, actor }) {

@@ -1,4 +1,11 @@
-/** Types the same commands into Debian's zkCli.sh for each maker, and compares the output. */
+/**
+ * Types the same commands into Debian's zkCli.sh for each maker, and compares the output.
+ *
+ * Some differences in docs/reference/compatibility.md were only read from Apache's source: the
+ * first version, the order of the servers, the syntax of a list, and the promotion of an observer.
+ * Apache lists servers in the order of a hash table, which can differ from id 16 on. It answers
+ * NEW_CONFIG_NO_QUORUM if the new quorum needs the promoted observer.
+ */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';

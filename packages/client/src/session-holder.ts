@@ -36,7 +36,10 @@ import { PersistentWatches } from './persistent-watches/persistent-watches.js';
 import { onAbort, throwIfAborted, waitFor } from './waiting/aborts.js';
 import { EventStream } from './watches/event-stream.js';
 
-/** The share by which the caller of a recipe grows when its first answers come. */
+/**
+ * The share by which the caller of a recipe grows when its first answers come. So while it waits, 2
+ * to 5 kB and half of its data count as used.
+ */
 const CALLER_GROWTH = 1 / 2;
 
 /** The things from which another client with the same servers and the same rights is made. */

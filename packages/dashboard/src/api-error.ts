@@ -5,6 +5,9 @@ import { type ErrorName, isZooKeeperError } from '@quorate/protocol';
  * expected, that no instance has a queue open, or that no server can take over. TOO_LARGE covers
  * limits and quotas. After INTERNAL, the host's log has the error. UNSUPPORTED means that the
  * servers lack the request, and UNAVAILABLE that no server serves, or no instance answers.
+ *
+ * UNAUTHORIZED and FORBIDDEN come from the login, an ACL, the host's `allow` or `allowChanges`, or
+ * the header `Origin` or `Host`. NOT_FOUND covers routes, znodes, sessions, jobs, queues and tasks.
  */
 const STATUSES = {
   BAD_REQUEST: 400,

@@ -17,6 +17,7 @@ export const ErrorCode = {
   API_ERROR: -100,
   NO_NODE: -101,
   NO_AUTH: -102,
+  /** The answer to an outdated version. Read the znode or the members again, and repeat. */
   BAD_VERSION: -103,
   NO_CHILDREN_FOR_EPHEMERALS: -108,
   NODE_EXISTS: -110,
@@ -24,13 +25,16 @@ export const ErrorCode = {
   SESSION_EXPIRED: -112,
   INVALID_CALLBACK: -113,
   INVALID_ACL: -114,
+  /** The refusal of an identity. Go on with a new client that has other credentials. */
   AUTH_FAILED: -115,
+  /** The answer on a connection that its client has left. It needs no action. */
   SESSION_MOVED: -118,
   NOT_READ_ONLY: -119,
   EPHEMERAL_ON_LOCAL_SESSION: -120,
   NO_WATCHER: -121,
   REQUEST_TIMEOUT: -122,
   RECONFIG_DISABLED: -123,
+  /** The lack of a login. Use `sasl`, a certificate or `addAuth`, as the server requires. */
   SESSION_CLOSED_REQUIRE_SASL_AUTH: -124,
   QUOTA_EXCEEDED: -125,
   THROTTLED_OP: -127,

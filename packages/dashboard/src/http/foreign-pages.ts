@@ -22,8 +22,9 @@ export function isCrossSite(headers: IncomingHttpHeaders): boolean {
  * Returns true if a request comes from a page under one of `names`, as far as a proxy lets that be
  * known. Over plain HTTP a browser sends no `Sec-Fetch-Site`, and by default nginx replaces `Host`.
  *
- * A page on another port of such a name may look the same. So this suffices only for a request that
- * a browser does not send to another origin without asking, such as a POST of JSON.
+ * A page on another port of such a name may look the same, unless `Host` or `X-Forwarded-Host` has
+ * the port. So this suffices only for a request that a browser does not send to another origin
+ * without asking, such as a POST of JSON.
  */
 export function isProxiedPage(headers: IncomingHttpHeaders, names: readonly string[]): boolean {
   const { origin = '', 'sec-fetch-site': site, 'x-forwarded-host': forwarded } = headers;

@@ -7,6 +7,7 @@ import { onAbort } from '@quorate/client/internal';
 import type { Clock } from '@quorate/ports';
 import { ApiError } from '../api-error.js';
 
+/** The number of transfers that run at a time, and of those that may wait. */
 export const TRANSFERS_MAX = 2;
 export const WAITERS_MAX = 32;
 

@@ -4,17 +4,23 @@ export type MachineErrorCode =
   | 'COMMAND_FAILED'
   /** The machine has no command of this name, or an option is invalid. It is a `TypeError`. */
   | 'BAD_CALL'
-  /** An argument, a result or the state cannot be copied or stored. The message has the path. */
+  /**
+   * An argument, a result or the state cannot be copied or stored. The message has the path. Use
+   * plain data, or a codec.
+   */
   | 'BAD_VALUE'
-  /** The command exceeds `commandBytesMax`. */
+  /** The command exceeds `commandBytesMax`. Split it, or raise that limit. */
   | 'COMMAND_TOO_LARGE'
-  /** The state exceeds `stateBytesMax`, or the memory of the process. */
+  /**
+   * The state exceeds `stateBytesMax`, or the memory of the process. Remove data, or raise the
+   * limit or the memory.
+   */
   | 'STATE_TOO_LARGE'
   /** The waiting calls exceed `callsMax` or `callBytesMax`. */
   | 'BUSY'
-  /** The result for this id is forgotten. The command was not applied again. */
+  /** The result for this id is forgotten. The command was not applied again. Look at the state. */
   | 'ID_EXPIRED'
-  /** A command of another name was applied with this id. */
+  /** A command of another name was applied with this id. Use another id. */
   | 'ID_REUSED'
   /** The command belongs to a version that has not begun, because some replicas lack it. */
   | 'VERSION_PENDING'
@@ -30,7 +36,10 @@ export type MachineErrorCode =
   | 'DIVERGED'
   /** The replica has stopped: its definition lacks the version that the log needs. */
   | 'WRONG_VERSION'
-  /** The replica has stopped: the log belongs to another machine, or to none. */
+  /**
+   * The replica has stopped: the log belongs to another machine, or to none. Use another directory
+   * or path.
+   */
   | 'WRONG_MACHINE'
   /** The replica has stopped: its store, its codec or its migration failed. See `cause`. */
   | 'FAILED';

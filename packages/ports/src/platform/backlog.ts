@@ -4,6 +4,11 @@
  * Estimates alone cannot decide that. They know neither the data of the application, nor what a
  * caller keeps while it waits. So they only say when the memory is measured, and how much must stay
  * free: twice what the calls take, up to a share of the whole. Each will need a result or an error.
+ *
+ * The calls of all clients, recipes, machines and coordinators in a thread count together.
+ * Measuring begins once they take 1/64 of the memory. The share that must stay free is a quarter of
+ * the heap, and a tenth of the container. A burst within one turn needs only a fifth of the heap,
+ * and a tenth if as many calls have fitted before. Calls that already wait always go on.
  */
 import type { Clock } from '../clock.js';
 import type { MemoryLimits } from './process-memory.js';

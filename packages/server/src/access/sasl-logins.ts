@@ -13,7 +13,10 @@ import type { SaslServerOptions } from './sasl-options.js';
 
 /** The largest token. Active Directory's tickets, which list the user's groups, stay below it. */
 export const TOKEN_BYTES_MAX = 64 * 1024;
-/** The tokens that one connection may send. DIGEST-MD5 needs two, and Kerberos three. */
+/**
+ * The tokens that one connection may send. DIGEST-MD5 needs two, and Kerberos three. Without this
+ * limit, kazoo would never stop sending tokens to a server without SASL.
+ */
 export const ROUNDS_MAX = 10;
 /** The time from a login's first token to its end. */
 export const LOGIN_MS_MAX = 30_000;

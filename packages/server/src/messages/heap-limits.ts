@@ -28,7 +28,8 @@ export interface HeapLimits {
     /**
      * The total up to which a large connection may restore watches, or return to its peak count. It
      * lets two full servers share the clients of a third. Without it, restarts gather the leaks of
-     * all servers at one, and peaks that came at different times can meet.
+     * all servers at one, and peaks that came at different times can meet. A failover can reach
+     * this total, because the remaining servers get more clients.
      */
     readonly restoring: number;
     /** The total that refuses small connections too. A large fleet can leak a little on each. */

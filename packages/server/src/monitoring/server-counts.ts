@@ -24,7 +24,7 @@ export class ServerCounts {
   connectionRevalidations = 0;
   /** Handshakes that the connection throttle has refused. */
   connectionsRejected = 0;
-  /** Connections that the client or the network closed. */
+  /** Connections that the client or the network closed, or whose client did not read. */
   connectionsDropped = 0;
   /** Connections that the server has ended because they got no session in time. */
   handshakesExpired = 0;
@@ -45,7 +45,10 @@ export class ServerCounts {
   proposalBytesLast = -1;
   proposalBytesMin = -1;
   proposalBytesMax = -1;
-  /** Latencies from arrival to reply, for writes and for all other requests. */
+  /**
+   * Latencies from arrival to reply, for writes and for all other requests. Failures count too, and
+   * an immediate reply counts as 0.
+   */
   readonly updates = new LatencyCounts();
   readonly reads = new LatencyCounts();
   readonly nodeCreatedWatches: FiredWatches = { count: 0, sum: 0 };

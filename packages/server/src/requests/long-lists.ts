@@ -8,7 +8,7 @@ import { Fifo, type Steps } from '@quorate/protocol/internal';
 import type { Listing } from './lists.js';
 import type { LocalAnswer } from './reads.js';
 
-/** The most children that are listed at once. */
+/** The most children that are listed at once. More are collected over many turns. */
 export const SHORT_LIST_MAX = 64 * 1024;
 
 /** The children of a znode at one moment. */

@@ -20,8 +20,8 @@ export function checkLoggerOption(options: unknown): void {
 }
 
 /**
- * Returns the logger of the options, with printable messages. It never throws. The default logs
- * nothing.
+ * Returns the logger of the options, which escapes control characters in a message, and leaves the
+ * fields exact. It never throws. The default logs nothing.
  */
 export function loggerOf({ logger: given = silent }: LoggerOptions): Logger {
   if (given === silent) return silent;

@@ -48,7 +48,10 @@ export function hasHungDisk(): boolean {
   return unfinished.size > 0;
 }
 
-/** Says why, and ends this process without waiting for its threads. */
+/**
+ * Says why, and ends this process without waiting for its threads. The line goes to stderr, and is
+ * lost if that hangs too.
+ */
 export function killProcess(hanging: 'disk' | 'log file or terminal'): never {
   // Node's pool writes the line, because that write may hang too.
   write(STDERR, `quorate: this process kills itself, because its ${hanging} does not answer: check it\n`, () => {});

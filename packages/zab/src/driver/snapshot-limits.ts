@@ -3,7 +3,7 @@
  * Most limits grow with the state. Otherwise the cost of snapshots per txn would have no bound.
  *
  * A store may add limits by `wantsSnapshot`. `LogStorage` has two, in packages/log/src/space.ts,
- * because only it knows its volume. The manual has all seven in one table, with their reasons
+ * because only it knows its volume. The manual has all of them in one table
  * (docs/reference/servers.md, "Snapshots and log compaction").
  *
  * While a follower catches up, its leader keeps all further txns in memory, and postpones its

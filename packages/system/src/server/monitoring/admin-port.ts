@@ -18,6 +18,11 @@
  * - `server_stats` and `stats` leave out fields without a meaning here, such as
  *   `fsync_threshold_exceed_count`.
  * - `zabstate` omits the addresses, because it is open. It also works on a standalone server.
+ *
+ * Some commands are not offered. There is no trace mask. `configuration` and `environment` show
+ * what `system_properties` would. The traffic between servers is not counted for each connection,
+ * so `observer_connection_stat_reset` has nothing to reset. There is no `restore`, because
+ * restoring a backup creates a new ensemble.
  */
 import { realRandom } from '@quorate/ports';
 import { counterOf, formatSessionId, formatZxid, hostPort } from '@quorate/protocol/internal';
@@ -265,7 +270,10 @@ function serverStats(view: ServerView): object {
   };
 }
 
-/** Closes each client connection with the probability that the body names (ZOOKEEPER-5015). */
+/**
+ * Closes each client connection with the probability that the body names (ZOOKEEPER-5015). The body
+ * is like `{"percentage": 25}`, and the answer has the number in `connections_shed`.
+ */
 function shedConnections({ server, config }: ServerView, body = ''): object | string {
   const percentage = percentageIn(body);
   if (percentage === undefined) return 'the body must be JSON with a whole percentage from 0 to 100, such as {"percentage": 25}';

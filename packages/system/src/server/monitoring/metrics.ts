@@ -39,7 +39,11 @@ export function metricsAnswerer(view: ServerView, registry: MetricRegistry): Ans
   };
 }
 
-/** Returns the gauges of slow disks, which ZooKeeper does not have. */
+/**
+ * Returns the gauges of slow disks, which ZooKeeper does not have. The label `key` of `disk_slow`
+ * is a server id. The label `operation` of `disk_stall_time` is `write`, `read` or `snapshot`, and
+ * its value is 0 while the disk is quick.
+ */
 function diskGaugesOf({ server: { config, status, slowDisks, diskTrouble } }: ServerView): MetricFamily[] {
   const isSick = status.sick === true && diskTrouble?.operation === 'write';
   const slow = membersOf(config).map((sid) => ({ labels: { key: sid }, value: Number(slowDisks.includes(sid)) }));

@@ -45,7 +45,7 @@ export class ServerTimings implements StoreMeter {
     latencies('updatelatency', 'from the arrival of a write to its reply, in milliseconds', () => counts.updates.read());
   }
 
-  /** Wraps a disk to time its flushes. */
+  /** Wraps a disk to time its flushes. The time of a durable write includes the write. */
   disk(disk: Disk): Disk {
     return meteredDisk(disk, {
       onFlush: () => {

@@ -37,6 +37,8 @@ const transport = await peerTransport({
   logger: { info: console.log, warn: console.warn, error: console.error },
 });
 
+// Three empty stores found the ensemble once all three run. A server that joins, or has lost its
+// files, gets the state from the leader, and has no vote before that.
 // Without `onFailure`, an error of the disk ends the process.
 const store = new Store(peers, {
   sid,

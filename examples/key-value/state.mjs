@@ -57,7 +57,11 @@ export class State {
     return piecesOf([{ membership: this.membership }, ...this.values]);
   }
 
-  /** @param {readonly Uint8Array[]} pieces */
+  /**
+   * Builds a new state, so that nothing of the old one remains.
+   *
+   * @param {readonly Uint8Array[]} pieces
+   */
   static restore(pieces) {
     const [head, ...entries] = recordsOf(pieces);
     const state = new State();
@@ -67,6 +71,8 @@ export class State {
   }
 
   /**
+   * Reads only the first line, which has the members.
+   *
    * @param {readonly Uint8Array[]} pieces
    * @returns {Config | undefined}
    */

@@ -74,6 +74,9 @@ const OPTION_NAMES = { digest: true, hashSeed: true, nativeCrc32: true, hash: tr
 /**
  * A tree of znodes. A new tree has only the built-in znodes.
  *
+ * The tree trusts the leader's checks. It would store a name like `..`, and would keep for ever an
+ * ephemeral whose session is not open.
+ *
  * @example
  * const tree = new DataTree();
  * const znode = { path: '/a', data: Uint8Array.of(42), acl: OPEN_ACL_UNSAFE, ephemeral: false };

@@ -53,6 +53,9 @@ export interface WebsocketConnectorOptions {
  * Returns a connector to servers that accept clients over WebSocket (`listenWebSocket` of
  * `quorate/node`).
  *
+ * A browser runs the timers of a hidden page once a second, and after some minutes only once a
+ * minute. The session then expires. The timers of a dedicated or shared Worker are not slowed down.
+ *
  * @param urls the URL of each server: `['wss://zk1.example', 'wss://zk2.example']`.
  * @throws TypeError if a URL is not a WebSocket URL, or if the platform has no WebSocket.
  *

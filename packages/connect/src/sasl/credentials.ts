@@ -1,6 +1,9 @@
 /** The credentials of each side of a login. They come from options or from a `jaas.conf`. */
 
-/** A name and a password. DIGEST-MD5 is obsolete: prefer Kerberos, or certificates. */
+/**
+ * A name and a password. DIGEST-MD5 is obsolete: prefer Kerberos, or certificates. A client may use
+ * both this login and the scheme `digest` of `addAuth`.
+ */
 export interface DigestLogin {
   readonly mechanism: 'DIGEST-MD5';
   readonly username: string;
@@ -16,7 +19,8 @@ export interface DigestLogin {
  * one at a time in Node's thread pool, and an exit waits for the current one. If webpack bundles
  * Quorate as CommonJS, list `quorate` among its `externals`, or `koffi` fails to load.
  *
- * The Kerberos library and `koffi` are loaded at the first login.
+ * The Kerberos library and `koffi` are loaded at the first login. The library's package is
+ * `libgssapi-krb5-2` on Debian and Ubuntu, and `krb5-libs` on Red Hat and Alpine.
  */
 export interface KerberosLogin {
   readonly mechanism: 'GSSAPI';

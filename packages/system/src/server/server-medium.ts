@@ -18,7 +18,8 @@ export interface MediumConfig extends Omit<ServerConfig, 'servers' | 'transport'
   /**
    * Your network. The server then opens a TCP port only if `client` or another option names one.
    *
-   * Its clients get the default limits of `listenFramed`.
+   * The server listens once it has its directory. Its clients get the default limits of
+   * `listenFramed`.
    */
   readonly medium: EnsembleMedium;
   /** Every server of the ensemble, including this one. By default the server is standalone. */

@@ -15,8 +15,8 @@ export interface Medium {
    * Sends a packet, which the medium may keep or transfer. If it throws or rejects, the packet's
    * channel closes at once. So do that if you know that nobody listens.
    *
-   * With the option `medium`, a channel's next packet waits for a promise that this returns.
-   * `multiplexed` does not wait.
+   * With the option `medium`, a channel's next packet waits for a promise that this returns. So a
+   * pool of connections keeps the order. `multiplexed` does not wait.
    *
    * The last packets of a server or client may follow its `close`. Errors of those are ignored.
    */
@@ -25,7 +25,8 @@ export interface Medium {
    * Passes the packets for an address to `onPacket`, and returns the function that ends this. The
    * medium may reuse a packet's array after the call. If it rejects, it is called again.
    *
-   * With the option `medium`, a call that hangs is reported, and awaited.
+   * With the option `medium`, a call that hangs is reported, and awaited. Each server and client
+   * listens while it runs, so one process may listen at several addresses.
    */
   listen(address: string, onPacket: (packet: NetworkBytes) => void): (() => unknown) | PromiseLike<() => unknown>;
 }

@@ -9,9 +9,9 @@ export interface EffectContext {
   /** The name of this effect among all. It is the same in every attempt, at every replica. */
   readonly id: string;
   /**
-   * Aborts if another replica may take over, or this one stops. The effect is then repeated. A
-   * replica that is cut off aborts it before anybody takes over, but a frozen process only when it
-   * runs again.
+   * Aborts if another replica may take over, or this one stops. The effect is then repeated, even
+   * if the handler returns. A replica that is cut off aborts it before anybody takes over, but a
+   * frozen process only when it runs again.
    */
   readonly signal: AbortSignal;
   /** The number of this attempt at this replica, from 1. */

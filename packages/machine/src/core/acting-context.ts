@@ -8,7 +8,10 @@
 
 /** The inputs of a command besides its arguments. They are the same at every replica. */
 export interface CommandContext {
-  /** The time of the command, in milliseconds since the Unix epoch. It never goes back. */
+  /**
+   * The time of the command by the leader's clock, in milliseconds since the Unix epoch. Only
+   * `resetNow` takes it back.
+   */
   readonly now: number;
   /** Returns a number from 0 to below 1. It can be predicted, so it must not protect a secret. */
   readonly random: () => number;
@@ -21,8 +24,12 @@ export interface CommandContext {
  * their arguments. If the command throws, its calls of these functions are discarded.
  *
  * Each timer, monitor and waiting effect counts toward `stateBytesMax`, with about 100 bytes plus
- * its argument. Once any context declares an effect, `handle` accepts only declared ones. Declare
- * `undefined` for a command or an effect without an argument.
+ * its argument.
+ *
+ * Without type arguments, any name and argument is accepted. With them, `defineMachine` does not
+ * compile if a declared command is missing, or takes another type. Once any context declares an
+ * effect, `handle` accepts only declared ones. Declare `undefined` for a command or an effect
+ * without an argument.
  *
  * @typeParam Later the argument of each command that `after` and `monitor` may name.
  * @typeParam Effects the argument of each effect. `handle` gets its types from here too.

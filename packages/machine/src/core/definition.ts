@@ -2,7 +2,10 @@
 import type { ActingContext, CommandContext, ContextOf, LaterOf, Sparse, Undeclared } from './acting-context.js';
 import type { Pending } from './pending.js';
 
-/** The commands of a machine, by name. Each changes the state in place and returns its result. */
+/**
+ * The commands of a machine, by name. Each changes the state in place and returns its result. Use
+ * this type with `satisfies` for commands that are written apart from their machine.
+ */
 export type Commands<State, Context = CommandContext> = Readonly<Record<string, (state: State, args: never, context: Context) => unknown>>;
 
 /**
@@ -86,18 +89,22 @@ export interface MachineDefinition<State, C, Previous, Name extends string = str
   readonly codec?: StateCodec<NoInfer<State>> | undefined;
   /**
    * The version before this one. A replica runs it until all replicas have this one. When this one
-   * begins, a snapshot is stored at once, so the next deployment needs no `previous`. On Zab, each
-   * replica stores its own. Through a client they share one, and the version waits for a killed
-   * replica until its session expires.
+   * begins, a snapshot is stored at once, and a replica that is new or behind gets that. So the
+   * next deployment needs no `previous`.
+   *
+   * On Zab, each replica stores its own snapshot. Through a client they share one, for which a new
+   * replica without `previous` waits. There, the version waits for a killed replica until its
+   * session expires.
    */
   readonly previous?: Machine<Previous> | undefined;
   /**
    * Converts the state of `previous`. It must be deterministic. If it declares the second
    * parameter, it can also change the timers, monitors and effects that wait. Default: no change.
    *
-   * An upgraded replica tries it on a copy first, and stops if it throws. When the version begins,
-   * calls wait until the state is copied and migrated. A handler that is running goes on, so an
-   * effect may be handled in its old form and in its new one, even at the same time.
+   * An upgraded replica tries it on a copy first, and stops if it throws. Until the version begins,
+   * a read after each change migrates a copy again. When it begins, calls wait until the state is
+   * copied and migrated. A handler that is running goes on, so an effect may be handled in its old
+   * form and in its new one, even at the same time.
    */
   readonly migrate?: ((previous: NoInfer<Previous>, pending: Pending) => NoInfer<State>) | undefined;
 }
@@ -124,21 +131,28 @@ const KEYS = ['name', 'version', 'correction', 'initial', 'commands', 'codec', '
  * The state, arguments and results may hold:
  *
  * - primitives except symbols, also `-0`, `NaN`, lone surrogates and boxed values;
- * - plain objects at any depth, also without a prototype, or with one that is data;
- * - arrays, with holes and named properties;
- * - `Map`, `Set`, `Date`, `RegExp` and the standard errors, with their own properties;
+ * - plain objects at any depth, also without a prototype, or with a plain object as prototype;
+ * - arrays, with named properties, and with holes, which cost nothing;
+ * - `Map`, `Set`, `Date`, `RegExp` and the standard errors, with their own properties, such as
+ *   `lastIndex` and `cause`;
  * - typed arrays, `Buffer`, `DataView` and `ArrayBuffer`, without named properties.
  *
- * Subclasses of `Error`, `SharedArrayBuffer`, and classes such as `URL` are refused. An object that
- * occurs twice stays one, and counts once, except in the argument of `submit`. A string counts each
- * time. Only a snapshot keeps an object frozen or sealed, and a read-only property always becomes
- * writable.
+ * Subclasses of `Error`, `SharedArrayBuffer`, and classes such as `URL` are refused, and the error
+ * gives their path. The value of a query may have cycles, like the state. Only a snapshot keeps an
+ * object frozen or sealed. A single property that was made read-only always becomes writable.
  *
- * In the state, views of one buffer go on sharing it, and keep all of it. So store a `slice`, and
- * not a `subarray`. Anywhere else, a view gets its own bytes. Of a `Buffer`, or a view in one of
- * Node's pools, only its own bytes are kept, and the rest comes back as zeros. Every buffer of
- * 8,192 bytes counts as a pool, so leave `Buffer.poolSize` unchanged on Bun and Deno. In what
- * `initial` and `migrate` return, views that must share bytes need an `ArrayBuffer` of your own.
+ * Time and memory depend on the encoded size. An object that occurs twice stays one, and counts
+ * once, except in the argument of `submit`. A string counts each time.
+ *
+ * In the state, views of one buffer go on sharing it, and keep all of it, even if it is the memory
+ * behind a result of `zlib`. So store a `slice`, and not a `subarray`. Anywhere else, a view gets
+ * its own bytes.
+ *
+ * Of a `Buffer`, or a view in one of Node's pools, only its own bytes are kept, and the rest comes
+ * back as zeros. Every buffer of 8,192 bytes counts as a pool, so leave `Buffer.poolSize` unchanged
+ * on Bun and Deno. In what `initial` and `migrate` return, views that must share bytes need an
+ * `ArrayBuffer` of your own, because a `Buffer` from a pool may get separate bytes, depending on
+ * the version of Node.
  *
  * @throws TypeError if a part of the definition is missing, unknown or `async`.
  *

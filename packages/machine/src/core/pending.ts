@@ -27,6 +27,6 @@ export interface PendingTimer {
 export interface PendingEffect {
   effect: string;
   args?: Undeclared;
-  /** The id that its handler gets. An effect that `migrate` adds needs none. */
+  /** The id that its handler gets, which a migration keeps. An added effect gets a new one. */
   readonly id?: string | undefined;
 }

@@ -1,4 +1,11 @@
-/** The metrics of one replica (docs/machines/operating.md). */
+/**
+ * The metrics of one replica (docs/machines/operating.md).
+ *
+ * A replica on Zab has the label `sid`, and one in znodes has `path`. Only the first kind has
+ * `leader`, and only one of `startMachine` has `store_damage_total`. The `outcome` of a call is
+ * `ok` or `error`. `timers` includes monitors. The difference in `applied_index` between two
+ * replicas is the lag in commands.
+ */
 import type { Clock } from '@quorate/ports';
 import type { MachineStatus } from '../replica-options.js';
 import { type Labels, type MetricKind, type MetricsRegistry, type Sample, type Source, supply } from './shared-metric.js';

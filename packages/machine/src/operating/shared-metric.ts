@@ -6,7 +6,7 @@
 /**
  * The part of a `Registry` of prom-client that a replica uses. Replicas can share one, and leave it
  * when they stop. If their labels are equal, their calls and snapshots are added up, and each gauge
- * shows the worst value.
+ * shows the worst value. Without a registry, nothing is measured.
  */
 export interface MetricsRegistry {
   registerMetric(metric: never): void;

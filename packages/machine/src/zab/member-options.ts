@@ -14,7 +14,7 @@ export interface MemberSettings {
    * The file of a backup with which an empty store takes part in founding the machine. One replica
    * with it is enough, and of different backups the newest is used. A replica that has data does
    * not read it. One that has lost its store reads it, and then gets the state of the running
-   * machine.
+   * machine. After an interrupted restore, a replica without this option waits.
    */
   readonly restore?: string | undefined;
   /** The unit of Zab's timeouts, in milliseconds. Default: 500. */

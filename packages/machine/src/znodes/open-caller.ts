@@ -24,14 +24,19 @@ export interface MachineCaller<C = unknown> extends Pick<MachineReplica<unknown,
 }
 
 /**
- * Opens a caller of the machine at a path, and resolves when a replica has answered it. If no
- * replica is alive, one caller becomes a replica, with these options. With `standIn: false` this
- * caller never does, and its calls fail after `timeoutMs` instead.
+ * Opens a caller of the machine at a path, and resolves when a replica has answered it. Every
+ * replica of `openMachine` or `coordinator.machine` answers callers. If no replica is alive, one
+ * caller becomes a replica, with these options. With `standIn: false` this caller never does, and
+ * its calls fail after `timeoutMs` instead.
+ *
+ * A caller turns to another replica at once if its own closes or loses its session. If there is
+ * none, a caller becomes one at once, even if no call waits, so that timers go on.
  *
  * An answer is late if it takes much longer than the caller's own write, and always after half a
  * second. The caller then asks all replicas, and stays with the fastest. One caller becomes a
  * replica once the delays add up to 2 s for each replica, and 1 s more for each 16 MiB of state. It
- * stays one until it is closed, answers the others, and handles no effects.
+ * stays one until it is closed, answers the others, and handles no effects. The callers of a queue
+ * are less patient, and step down again.
  *
  * If that replica cannot be opened, another caller tries. The first stops with the error, unless
  * there are silent replicas to wait for. If a process hangs while it opens the replica, the other

@@ -4,6 +4,9 @@
  * Machines that wait get equal shares of the bytes, so a small request overtakes the snapshots of
  * others. This is self-clocked fair queueing. The writes of one machine keep their order. They do
  * not wait for its reads, so a replica that lags can still say so.
+ *
+ * The window holds for both directions, so the session and its locks stay alive while large
+ * machines open. A sudden run of large entries can exceed it once.
  */
 import type { Client } from '@quorate/client';
 import { readsInTurn, resizedWindow, TURN_READS, WINDOW_BYTES_MIN } from '../core/window-size.js';

@@ -4,7 +4,11 @@ import { formatConfig } from '@quorate/protocol/internal';
 import type { StoredImage } from '@quorate/server';
 import type { ExaminedContents } from '../store/examined-state.js';
 
-/** The directory of a machine, as far as it can be examined without the machine's code. */
+/**
+ * The directory of a machine, as far as it can be examined without the machine's code. The doctor
+ * verifies the checksums and the form of the snapshot and the log, and runs no command. Its JSON
+ * has this as the field `machine`.
+ */
 export interface ExaminedMachine {
   /** The name of the machine; undefined if the store has no vote yet. */
   readonly name: string | undefined;

@@ -22,7 +22,7 @@ import type { PeerTls } from '../net/peers/peer-tls.js';
 import { isLoopback } from '../net/plain-address.js';
 
 export interface StartMachineOptions extends MachineOptions, MemberSettings {
-  /** This replica's own directory. It is created if it is missing. */
+  /** This replica's own directory. It is created if it is missing, and is locked. */
   readonly dataDir: string;
   /**
    * The `host:port` of each replica by its sid, this one included. At the first start they are the
@@ -52,8 +52,9 @@ const OF_A_PORT = ['secret', 'tls', 'insecurePeers', 'bindHost'] as const;
 /** The options of a replica whose peers are on your own network. */
 export interface MediumMachineOptions extends Omit<StartMachineOptions, 'peers' | 'secret' | 'tls' | 'insecurePeers' | 'bindHost'> {
   /**
-   * Your network. The replica then opens no port. It listens once it has its directory. A `send`
-   * that fails is logged, at most once a minute for each cause.
+   * Your network. The replica then opens no port. It listens once it has its directory. Servers and
+   * other machines can share the medium. A `send` that fails is logged, at most once a minute for
+   * each cause.
    */
   readonly medium: EnsembleMedium;
   /** The sid of each replica, this one included. At the first start they are the voters. */

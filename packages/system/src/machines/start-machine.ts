@@ -27,7 +27,8 @@ export function startMachine<State, C>(
  * port.
  *
  * Its memory holds two copies of the state and the log since the last snapshot, and the encoded
- * state while a snapshot is made or sent. It has no port for metrics or administration.
+ * state while a snapshot is made or sent. It has no port for metrics or administration: your own
+ * code serves the `registry`, and calls `backup`.
  *
  * @throws TypeError if the machine or an option is invalid.
  * @throws ListenError if the port cannot be opened.

@@ -1,4 +1,6 @@
-/** The script of the playground. */
+/**
+ * The script of the playground. The page is a single file, and makes no request once it has loaded.
+ */
 import { button, html } from '../viewer/dom.js';
 import { Playground, startOver } from './playground.js';
 import { parseFragment } from './script.js';

@@ -36,7 +36,11 @@ export class Playground {
     document.body.append(html('header', {}, this.#createControls(servers), cards), this.#viewer.element, this.#terminal.element);
   }
 
-  /** Repeats the actions of a link, then runs until the time limit. @throws if a server fails. */
+  /**
+   * Fast-forwards through the actions of a link, then runs until the time limit.
+   *
+   * @throws if a server fails.
+   */
   async run(actions: Script['actions']): Promise<void> {
     const live = this.#live;
     for (const { atMs, ...action } of actions) {

@@ -1,4 +1,4 @@
-/** The prompt and its output. */
+/** The prompt and its output. `help` lists the commands, and the up arrow recalls earlier ones. */
 import { html } from '../viewer/dom.js';
 
 export class Terminal {

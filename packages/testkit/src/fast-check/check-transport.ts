@@ -46,8 +46,8 @@ const REPLAYS = 10;
  * given, a real ensemble then runs on the transport.
  *
  * After the steps, the medium is mended. Every channel must then deliver or report a close, and new
- * channels and notifications must arrive. Shrinking tries at most 300 lists of steps, and may not
- * shrink a rare race.
+ * channels and notifications must arrive. Shrinking can take minutes, so a warning tells of the
+ * failure first. It tries at most 300 lists of steps, and may not shrink a rare race.
  *
  * @returns the faults and rules that no run has reached. Unless `steps` is given, it warns of them.
  * @throws ContractError with the steps as code; TypeError for invalid options.

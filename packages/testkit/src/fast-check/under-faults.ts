@@ -21,7 +21,8 @@ type Passed = Pick<FaultRun, 'schedule' | 'unreached'>;
  *
  * @returns the last run.
  * @throws ViolationError with the shrunk run as code; TypeError for invalid arguments; Error if
- * each call of a machine's command threw a TypeError or a ReferenceError.
+ * each call of a machine's command threw a TypeError or a ReferenceError, the last of which is the
+ * `cause`.
  *
  * @example
  * await underFaults(faultSchedules(), {
@@ -53,7 +54,8 @@ export async function underFaults(schedules: Schedules, options: FaultOptions | 
 }
 
 /**
- * Runs exactly this schedule, once, in virtual time.
+ * Runs exactly this schedule, once, in virtual time. Call it in a property of fast-check to shrink
+ * your own input together with the schedule. With fast-check 4, use `fc.asyncProperty`.
  *
  * @throws ViolationError if a rule is violated; TypeError for invalid arguments.
  *

@@ -62,9 +62,15 @@ export type ServerFault =
  */
 export type ProgramTarget = string | number;
 
-/** A fault of one of the programs under test. */
+/**
+ * A fault of one of the programs under test. It has no effect if the program has ended, or sends no
+ * request that could be lost.
+ */
 export type ProgramFault =
-  /** The process dies. The program soon starts over in a new process, with a new session. */
+  /**
+   * The process dies. The program soon starts over in a new process, with a new session. The old
+   * session stays until it times out.
+   */
   | { readonly type: 'crashProgram'; readonly program: ProgramTarget }
   /** The process runs no code. */
   | { readonly type: 'pauseProgram'; readonly program: ProgramTarget; readonly forMs: number }

@@ -20,8 +20,9 @@ export interface MachineCall {
 }
 
 /**
- * The generators of arguments, by command. A command without one is never called. A function gets
- * the state at the time of each call. If it throws or returns undefined, that call is left out.
+ * The generators of arguments, by command. A command without one is never called. For a command
+ * without an argument, use `fc.constant(undefined)`. A function gets the state at the time of each
+ * call. If it throws or returns undefined, that call is left out.
  */
 export type CommandArbitraries<C, State = unknown> = {
   readonly [Name in keyof C]?:

@@ -12,7 +12,10 @@ export interface MachineFaultOptions<State = unknown, C = unknown> extends Pick<
   readonly machine: Machine<State, C>;
   /** The generators from which each run draws its calls. Needed unless `calls` is given. */
   readonly commands?: CommandArbitraries<NoInfer<C>, NoInfer<State>> | undefined;
-  /** With `upgrade`, the generators for the commands that only `machine.previous` has. */
+  /**
+   * With `upgrade`, the generators for the commands that only `machine.previous` has. A function
+   * gets the state in its new form.
+   */
   readonly previousCommands?: CommandArbitraries<Record<string, (state: never, args: unknown) => unknown>, NoInfer<State>> | undefined;
   /** The calls of every run, as a `ViolationError` prints them. */
   readonly calls?: readonly MachineCall[] | undefined;
@@ -30,11 +33,12 @@ export interface MachineFaultOptions<State = unknown, C = unknown> extends Pick<
   /**
    * True if each replica runs `machine.previous` until its first restart; false if absent.
    *
-   * Unless `calls` is given, a restart of each replica is added to the schedule, and 50 commands
-   * follow once the new version has begun. The `invariant` applies only to the new version. The run
-   * fails if a timer or a monitor waits for a command that it lacks. An error of the engine in the
-   * old version causes only a warning. The order and the arguments of effects that pass through
-   * `migrate` are not checked.
+   * Unless `calls` is given, a restart of each replica is added to the schedule. When the faults
+   * are over, any replica that is still old restarts. Once the new version has begun, 50 commands
+   * follow. The `invariant` applies only to that version, beginning with the result of `migrate`.
+   * The run fails if a timer or a monitor waits for a command that the new version lacks. An error
+   * of the engine in the old version causes only a warning. The order and the arguments of effects
+   * that pass through `migrate` are not checked.
    */
   readonly upgrade?: boolean | undefined;
   /**

@@ -39,7 +39,10 @@ export interface TestReplicas<State = unknown, C = unknown> extends AsyncDisposa
   readonly unreached: readonly string[];
   /** Returns a replica that is up. A restart makes a new object. */
   replica(sid: Sid): MachineMember<State, C>;
-  /** Stops a replica at once, by default the leader, and returns its sid. Its store stays. */
+  /**
+   * Stops a replica at once, by default the leader, and returns its sid. Its store stays, and its
+   * waiting calls fail with CLOSED.
+   */
   crash(sid?: Sid): Sid;
   /** Starts a crashed replica with its store, and returns it. */
   restart(sid: Sid): MachineMember<State, C>;
@@ -73,13 +76,22 @@ export interface VirtualReplicas<State = unknown, C = unknown> extends TestRepli
  * Starts the replicas of a machine in memory and in real time, and resolves when all are ready.
  *
  * As under `underFaults`, each command is first tried twice on copies of the state, with very
- * different values of `Date` and `Math.random`. Those tries set no timer and emit nothing. States
- * are compared by their enumerable fields, so make a cache that your codec omits `#private`.
- * `follow` and stale reads are checked only for `ReadOnly`.
+ * different values of `Date` and `Math.random`. Those tries set no timer and emit nothing. The
+ * copies come from a snapshot, and each try must do the same as the real run, also in its calls on
+ * the context. A command may read the clock for a log line, but not for its result or the state.
  *
- * Only `underFaults` and `replay` check what must have happened at the end of a run. They run no
- * query of yours. All their runs share the variables of your module, and if that changes a second
- * run, its failure is not shrunk.
+ * States are compared by their enumerable fields, in any order. So if your codec omits a cache,
+ * make that a `#private` field. `ReadOnly` also applies to the `invariant`, and is the only check
+ * of `follow` and stale reads.
+ *
+ * A call must take effect between its beginning and its end, and a refused one not at all. A
+ * monitor may fire only once its replica is gone. Each effect must have an `id` of its own, and two
+ * running replicas may handle it together only if the signal of one has aborted.
+ *
+ * Only `underFaults` and `replay` check what must have happened at the end of a run: every replica
+ * has caught up, and a handler has returned for each effect. They run no query of yours. All their
+ * runs share the variables of your module, and if that changes a second run, its failure is not
+ * shrunk.
  *
  * @throws TypeError if the machine or an option is invalid.
  *
@@ -100,7 +112,8 @@ export async function testReplicas<State, C>(
 
 /**
  * Starts the replicas of a machine in memory and in virtual time. Calls that need no time can
- * simply be awaited. Elections and timeouts happen during `advance` and `settle`.
+ * simply be awaited. Elections, timeouts, timers and the `now` of commands move only during
+ * `advance` and `settle`.
  *
  * @example
  * await using group = await virtualReplicas(boxOffice);

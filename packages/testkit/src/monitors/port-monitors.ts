@@ -4,7 +4,11 @@ import type { Finding } from './contract-error.js';
 import { StorageMonitor } from './storage-monitor.js';
 import { TransportMonitor } from './transport-monitor.js';
 
-/** The monitors of an ensemble in which a fault may happen at any time, without their knowledge. */
+/**
+ * The monitors of an ensemble in which a fault may happen at any time, without their knowledge. So
+ * a channel may close or fall silent. `virtualEnsemble` rejects with their finding. For
+ * `wrapTransport` and `wrapStorage`, `simulate` returns it as its `violation`.
+ */
 export class PortMonitors {
   readonly #transports = new TransportMonitor({ report: (explain) => (this.#explain ??= explain) });
   readonly #stores = new Map<string, StorageMonitor>();

@@ -6,15 +6,22 @@ import { VIEWER_SCRIPT, VIEWER_STYLE } from './generated-viewer.js';
 /**
  * Returns a self-contained HTML page that shows a run. The page makes no network request.
  *
+ * It opens with the filter "Only the violation". If the violation has a zxid, that shows all events
+ * of this write. Otherwise it shows the last few events of each program, and the last faults,
+ * elections and writes. A lane is shaded while it is down, paused or cut off, or has a slow link or
+ * a slow or full disk.
+ *
  * The run may be that of `underFaults`, the error of a transport's suite, or a result of `simulate`
  * or `runSimulated` with `record: true`. The page has only the first 20,000 heartbeat events. Its
  * tree is rebuilt from the committed writes, so it does not show a server that has applied one
  * wrongly. The tree omits ACLs and the built-in znodes, and shows only data that is text of at most
  * 60 bytes.
  *
- * For `simulate`, "Copy as test" gives a file for `node --test`, which needs the same version of
- * Quorate. Copy any `wrapStorage`, `wrapTransport` or `onLiveness` into it. A picture of a suite or
- * of `runSimulated` has no such button.
+ * For `underFaults`, "Copy as test" gives a call of `replay`, in which you replace `options` with
+ * those of your test. For `simulate`, it gives a file for `node --test`, which needs the same
+ * version of Quorate. Copy any `wrapStorage`, `wrapTransport` or `onLiveness` into it. In Quorate's
+ * own repository, that file would test the last build, so repeat the original command there. A
+ * picture of a suite or of `runSimulated` has no such button.
  *
  * @throws TypeError if the run was not recorded.
  */

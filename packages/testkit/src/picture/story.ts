@@ -15,8 +15,8 @@ export interface StoryOptions {
   /** The number of events to include, counted back from the end; all if absent. */
   readonly last?: number | undefined;
   /**
-   * True to fold what a lane repeats, as in polling, and to keep each program's last notes although
-   * `last` would omit them; false if absent.
+   * True to fold what a lane repeats, as in polling, and to keep each program's last two notes
+   * although `last` would omit them; false if absent.
    */
   readonly brief?: boolean | undefined;
 }

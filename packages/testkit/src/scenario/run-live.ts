@@ -36,7 +36,7 @@ export interface LiveRun {
 /** The time that a scenario may take to finish after the last fault, in milliseconds. */
 const ENDING_MS = 30_000;
 
-/** Runs a scenario once. */
+/** Runs a scenario once. A violation is returned, and not thrown. */
 export async function runLive(scenario: Scenario, options: LiveRunOptions): Promise<LiveRun> {
   refuseUnknown('runLive', options, { seed: true, connector: true, runMs: true, sessionTimeoutMs: true });
   const { seed, connector, runMs, sessionTimeoutMs } = options;

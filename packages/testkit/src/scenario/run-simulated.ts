@@ -75,7 +75,10 @@ const SERVER_FAULTS: readonly Condition[] = [
   'leadership handed over',
 ];
 
-/** Runs a scenario once. */
+/**
+ * Runs a scenario once, with random delays, observers, and crashes at the worst moment. A violation
+ * is returned, and is neither thrown nor shrunk.
+ */
 export async function runSimulated(scenario: Scenario, options: SimulatedRunOptions): Promise<SimulatedRun> {
   refuseUnknown('runSimulated', options, RUN_OPTION_NAMES);
   const { seed, turn, eventsKept = 256, record = false } = options;

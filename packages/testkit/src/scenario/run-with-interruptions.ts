@@ -38,7 +38,10 @@ const WAYS = [
   { fate: 'lose reply', expires: false },
 ] as const;
 
-/** Runs a scenario without an interruption, and then once for each interruption. */
+/**
+ * Runs a scenario without an interruption, and then once for each interruption. Each run has its
+ * violation, which is not thrown.
+ */
 export async function* runWithInterruptions(scenario: Scenario, options: InterruptOptions): AsyncGenerator<InterruptedRun> {
   refuseUnknown('runWithInterruptions', options, { every: true, oneWayEach: true, ...RUN_OPTION_NAMES });
   const { every = 1, runMs = RUN_MS, oneWayEach = false } = options;

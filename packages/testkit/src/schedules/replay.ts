@@ -4,7 +4,10 @@ import { printedError } from '../monitors/printed-error.js';
 import { story } from '../picture/story.js';
 import type { FaultRun } from './run-schedule.js';
 
-/** A rule was violated. The message contains the code that reproduces the violation. */
+/**
+ * A rule was violated. The message contains the code that reproduces the violation, and ends with
+ * the last events.
+ */
 export class ViolationError extends Error {
   override readonly name = 'ViolationError';
   readonly #run: FaultRun;

@@ -19,12 +19,16 @@ import { writeAndVerify } from './write-and-verify.js';
 export interface FaultOptions {
   /**
    * Starts the programs with `stage.spawn`, and resolves when they have returned. It is called once
-   * for each run, so it must create its own state. If absent, two programs write and verify znodes.
+   * for each run, so it must create its own state. The run ends when it resolves, even if faults
+   * are still scheduled. If absent, two programs write and verify znodes.
    */
   readonly play?: ((stage: Stage) => Promise<void | object>) | undefined;
-  /** The transport between the servers; the simulator's own if absent. */
+  /**
+   * The transport between the servers; the simulator's own if absent. The function is called each
+   * time a server starts.
+   */
   readonly transport?: TransportFactory | undefined;
-  /** The number of servers, 1 to 9; 3 if absent. */
+  /** The number of servers, 1 to 9; 3 if absent. Pass the same number to `faultSchedules`. */
   readonly servers?: number | undefined;
   /**
    * The virtual time at which `actor.finishSignal` aborts, in milliseconds; 5,000 if absent. A run

@@ -28,8 +28,8 @@ export interface SuiteOptions<World> extends TrialOptions {
   /** Creates a fresh world. It is called for every run of every test. */
   readonly world: () => World | Promise<World>;
   /**
-   * The number of runs of each test, with consecutive seeds. Expensive tests run once per 100 runs.
-   * If absent, tests with generated input run 10 times and the others once.
+   * The number of runs of each test, with consecutive seeds. Tests with much data or a pause run
+   * once per 100 runs. If absent, tests with generated input run 10 times and the others once.
    */
   readonly runs?: number;
   /** Receives the error before a test fails with it, for example to save its `picture`. */

@@ -11,7 +11,8 @@ import { runMicrotasks } from './waiting.js';
 export interface ContractWorld {
   /**
    * Lets time pass until `holds` returns true. Throws if it never does. The suite ends the wait
-   * after a minute without progress, or a longer `timeoutMs`.
+   * after a minute without progress, or a longer `timeoutMs`. If absent, it polls until
+   * `timeoutMs`.
    */
   until(holds: () => boolean): Promise<void | object>;
   /**
@@ -23,7 +24,8 @@ export interface ContractWorld {
    * Releases the world's resources at the end of a run. A promise is awaited.
    *
    * In the last test, no timer may repeat for over five times `timeoutMs` afterwards. A pending
-   * `setTimeout` of over 1.5 s causes only a warning, and sockets are not seen.
+   * `setTimeout` of over 1.5 s causes only a warning. The suite sees the timers of a virtual
+   * `clock`, or else Node's, but no sockets.
    */
   close(): void | Promise<void | object>;
 }

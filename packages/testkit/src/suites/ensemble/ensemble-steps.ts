@@ -1,4 +1,7 @@
-/** The steps that an ensemble takes on a transport, a store or a disk. */
+/**
+ * The steps that an ensemble takes on a transport, a store or a disk. Three servers elect, hand
+ * over, crash and catch up. A failure names its step.
+ */
 import type { Sid } from '@quorate/zab';
 import type { SuiteWorld, Trial } from '../trial.js';
 import { withoutLeftovers } from './leftovers.js';

@@ -29,7 +29,10 @@ export interface TransportSuiteWorld extends SuiteWorld, TransportSource {
    * If absent, it is true only for `framed` and `zookeeperWire`.
    */
   readonly reliesOnHeartbeats?: boolean;
-  /** The length of the idle period. If absent, ten minutes of virtual or 300 ms of real time. */
+  /**
+   * The length of the idle period. If absent, ten minutes of virtual or 300 ms of real time. Set it
+   * above your idle timeouts.
+   */
   readonly idleMs?: number;
 }
 

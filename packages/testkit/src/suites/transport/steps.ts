@@ -4,10 +4,14 @@ import type { Sid } from '@quorate/zab';
 
 /** One step among servers 1, 2 and 3. Any list of steps is valid, so shrinking can drop any. */
 export type TransportStep =
-  /** Sends `count` messages (1 if absent), after opening a channel if `from` has none to `to`. */
+  /**
+   * Sends `count` messages (1 if absent), after opening a channel if `from` has none to `to`. It
+   * does not wait. A message has up to 4 MiB, or `payloadBytesMax`.
+   */
   | { readonly type: 'send'; readonly from: Sid; readonly to: Sid; readonly bytes: number; readonly count?: number }
   /** Closes that channel, or sends a notification. */
   | { readonly type: 'close' | 'notify'; readonly from: Sid; readonly to: Sid }
+  /** Stops the transport, mends the medium, and starts a new transport. */
   | { readonly type: 'restart'; readonly server: Sid }
   /** Breaks the medium, in one of the world's `breaks` if it has some. */
   | { readonly type: 'break'; readonly how?: string }

@@ -1,4 +1,11 @@
-/** The part of `quorate doctor` that asks running servers, as the dashboard does. */
+/**
+ * The part of `quorate doctor` that asks running servers, as the dashboard does.
+ *
+ * The report has each server's state, and the dashboard's warnings. For an instance without a
+ * quorum, it lists the missing voters. A server that is `looking` while the others serve is
+ * starting, or cut off from them. To tell it from one that is down, the doctor needs the word
+ * `srvr`.
+ */
 import type { Health } from '@quorate/dashboard/internal';
 import { blueprintOf, closeSession, openSession, type Reached } from './given-client.js';
 import type { Io } from './io.js';

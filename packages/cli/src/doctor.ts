@@ -1,4 +1,9 @@
-/** `quorate doctor`: reports the state of a place, any damage, and what to do. */
+/**
+ * `quorate doctor`: reports the state of a place, any damage, and what to do.
+ *
+ * If a coordinator runs on a directory, the doctor asks that too. If Apache has run again since an
+ * import and the server still runs, the report says that the next start will be refused.
+ */
 import { parseArgs } from 'node:util';
 import type { Health } from '@quorate/dashboard/internal';
 import { type DirectoryPlace, examineDirectory, hasHost, type LiveExamination } from '@quorate/embedded/internal';

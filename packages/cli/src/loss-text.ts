@@ -1,4 +1,7 @@
-/** Says what is kept and what is lost if only the part of a store before its damage is used. */
+/**
+ * Says what is kept and what is lost if only the part of a store before its damage is used. It
+ * lists the paths that the lost txns wrote, except those of the damaged txns.
+ */
 import type { RecoveryOffer } from '@quorate/embedded/internal';
 import { formatZxid } from '@quorate/protocol';
 

@@ -2,7 +2,12 @@
  * `quorate shell`: a zkCli.sh built on our client. Runs one command, or reads many.
  *
  * At a terminal it has a history, TAB completes commands and paths, and control characters in
- * values and ids are escaped. Output to a pipe or a file is exact.
+ * values and ids are escaped. Output to a pipe or a file is exact. With `--json`, events and errors
+ * are lines of JSON too.
+ *
+ * If no server answers within 10 s, the shell says why, and exits with 1. It keeps using the
+ * servers that it was given, even if they are removed from the ensemble. A line beyond the limits
+ * fails like an invalid command, and a signal stops a script after its current command.
  */
 
 import { existsSync } from 'node:fs';

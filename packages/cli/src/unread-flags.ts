@@ -1,4 +1,7 @@
-/** Finds the flags that Apache's server may have got from places that `serve` does not apply. */
+/**
+ * Finds the flags that Apache's server may have got from places that `serve` does not apply. The
+ * server refuses to start if a restriction stands only there, or if such a script cannot be read.
+ */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { lenientFileText } from '@quorate/protocol/internal';

@@ -29,7 +29,8 @@ export interface TlsFiles {
 /**
  * Reads keys and certificates from PEM files, for the options `tls` and `peerTls`. Reloads them
  * when the files change. If they cannot be used, as in the middle of a renewal, the previous ones
- * stay in use and the process emits a warning.
+ * stay in use and the process emits a warning. It warns once for each such change. If the files
+ * cannot be used at the start, this call or the one that gets its result throws.
  *
  * @throws any error of the file system.
  *

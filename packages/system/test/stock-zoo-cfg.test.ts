@@ -1,6 +1,8 @@
 /**
  * Stock configuration files of packages, images, guides and operators. Each was rewritten from its
- * documentation or entry script.
+ * documentation or entry script. They are those of Debian, Kafka, ClickHouse, HBase, Strimzi,
+ * Pravega's operator, the Kubernetes tutorial, and the Docker images of ZooKeeper, Bitnami and
+ * Confluent.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

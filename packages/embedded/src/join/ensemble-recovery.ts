@@ -15,7 +15,8 @@ export interface RecoveredEnsemble {
 
 /**
  * Founds a new ensemble from the most complete history among the running instances. The other
- * survivors join it, and the abandoned voters stop serving as soon as they meet it.
+ * survivors join it, and the abandoned voters stop serving as soon as they meet it. Of a damaged
+ * store, only the readable part is compared.
  *
  * @throws TypeError if an option is invalid.
  * @throws Error if the ensemble still serves, no survivor has data, or an instance does not reply.

@@ -62,6 +62,7 @@ export interface JoinOptions {
   /**
    * The instances as a list of `host:port`, or a DNS name that resolves to all of them. With a
    * name, all instances use the same port. Once the ensemble exists, one running member suffices.
+   * An instance learns the other addresses from that member.
    */
   readonly members: string | readonly string[];
   /**

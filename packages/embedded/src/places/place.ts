@@ -12,6 +12,7 @@ export interface PlaceOptions extends TcpConnectorOptions, HistoryOptions {
   readonly logger?: ClientLogger | undefined;
   /** A signal that ends the opening. It has no effect afterwards. */
   readonly signal?: AbortSignal | undefined;
+  /** The options of the servers of `memory:`. If they accept SASL, clients log in with `sasl`. */
   readonly ensemble?: Omit<EnsembleOptions, 'servers'> | undefined;
   readonly minFencingToken?: number | undefined;
   /** The memory of the process, if the user has stated it. */

@@ -28,8 +28,9 @@ export interface SaslServerOptions {
   /** True if an id lacks the `@REALM` of a principal that a rule shortens; false when absent. */
   readonly removeRealmFromPrincipal?: boolean | undefined;
   /**
-   * True if a client stays connected after a failed login, without an id
-   * (`allowSaslFailedClients`); false when absent. It has no effect if `enforceAuth` lists `sasl`.
+   * True if a client stays connected after a failed login (`allowSaslFailedClients`); false when
+   * absent. It has no effect if `enforceAuth` lists `sasl`. The client gains no id, and keeps those
+   * that it had.
    */
   readonly allowFailedClients?: boolean | undefined;
   /** The `sasl` id in ACLs that every logged-in client matches (`letAnySaslUserDoX`). */

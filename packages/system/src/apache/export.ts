@@ -43,7 +43,9 @@ export interface Exported {
  * the store. Includes uncommitted txns at the end of the log, as the next leader would.
  *
  * The snapshot has its seals and its digest, and the log is empty. After a restore, the export
- * begins in the epoch to which the restore has skipped, so fencing tokens do not fall.
+ * begins in the epoch to which the restore has skipped, so fencing tokens do not fall. The members
+ * are left out. In the target, `lost+found`, `myid`, `initialize`, `zoo.cfg` and hidden files do
+ * not count as data.
  *
  * @throws RangeError if the target is not empty, or the store is damaged or empty.
  * @throws DiskError LOCKED if a process is using the store.

@@ -44,6 +44,8 @@ export interface Imported extends Omit<ApacheDirectory, 'database'> {
  * of `/zookeeper/config` is removed, or clients such as Curator would return to the old servers. In
  * the target, `lost+found`, `myid`, `initialize`, `zoo.cfg` and hidden files do not count as data.
  *
+ * If it refuses a damaged source, it names the file and the offset, and writes nothing.
+ *
  * @throws ApacheFileError if the source cannot be read, RangeError if the target is not empty, or
  * DiskError.
  *

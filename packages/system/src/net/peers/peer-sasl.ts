@@ -13,6 +13,11 @@ import { withoutRepeats } from '../../logging/without-repeats.js';
  * tried again. Keytabs are read at each login, so a new key needs no restart. If `accept` has no
  * `principal`, it takes only tickets for the service in `servicePrincipal`. `joinEnsemble` and
  * `startMachine` have no SASL between their servers.
+ *
+ * Switch it on in three rounds of restarts. With `{ accept, required: false }`, a server checks
+ * logins, but admits every peer. With `login` added, it logs in, and closes the connection if that
+ * fails. Without `required: false`, it admits only peers that have logged in. After a failure, the
+ * server that found the fault logs the details, and the other may see only that it reaches no peer.
  */
 export interface PeerSasl {
   /** How this server checks its peers: by its key in Kerberos, or by their passwords. */

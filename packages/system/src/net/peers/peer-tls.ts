@@ -27,14 +27,18 @@ export interface PeerTls extends RenewableTls, TlsProtocols {
 export interface QuorumTls extends PeerTls {
   /**
    * True to accept plain connections too, during a move to TLS (`portUnification`); false by
-   * default. On an address other than loopback it takes effect only with `insecurePeers`.
+   * default. On an address other than loopback it takes effect only with `insecurePeers`. Otherwise
+   * the port accepts only TLS, and logs that.
    */
   readonly alsoPlain?: boolean | undefined;
   /** True to connect without TLS, in the first step of that move; false by default. */
   readonly dialPlain?: boolean | undefined;
   /**
    * The certificates that must name the host of their server: `ALL` by default. With `DIALLED`, a
-   * server that connects to this one needs only a certificate of `ca`, whatever sid it claims.
+   * server that connects to this one needs only a certificate of `ca`, whatever sid it claims. With
+   * `NONE`, so does a server to which this one connects. In zoo.cfg,
+   * `ssl.quorum.clientHostnameVerification=false` means `DIALLED`, and
+   * `ssl.quorum.hostnameVerification=false` means `NONE`.
    */
   readonly verifyHosts?: 'ALL' | 'DIALLED' | 'NONE' | undefined;
 }

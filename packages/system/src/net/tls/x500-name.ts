@@ -30,7 +30,8 @@ const VERSION = 0xa0;
 
 /**
  * Returns the subject of a DER certificate as Java spells it. If RFC 2253's minimal escaping gives
- * another text, that follows: stored ACLs may have this spelling.
+ * another text, that follows: stored ACLs may have this spelling. So an ACL matches
+ * `CN=env\=prod,O=Team \#1` even if it leaves that `=` and `#` unescaped.
  *
  * @throws RangeError if the bytes are not a certificate.
  */

@@ -122,6 +122,7 @@ export interface ServerConfig extends ChosenOptions {
    *
    * `quorate serve` warns if it creates one. It also obeys `ZOO_DATADIR_AUTOCREATE_DISABLE`, and
    * the key as a flag in `SERVER_JVMFLAGS`. With `--data` or `--import`, the directory must exist.
+   * It must also exist if zoo.cfg lists an ensemble, because it holds `myid`.
    */
   readonly createDataDir?: boolean | undefined;
   /** True to keep all data in memory. It is lost when the process exits. */
@@ -142,9 +143,9 @@ export interface ServerConfig extends ChosenOptions {
   /**
    * True to start although `servers` omits voters that the store knows and that could have formed a
    * quorum without this server. Use it only if they are lost forever: writes that only they have
-   * are lost, and they cannot rejoin with their data. By default such a server refuses to start.
-   * A recorded configuration is dropped if `servers` omits any of its voters. With `dataDir`, the
-   * option is ignored while every start repeats it with the same voters.
+   * are lost, and they cannot rejoin with their data. By default such a server refuses to start. A
+   * recorded configuration is dropped if `servers` omits any of its voters. With `dataDir`, the
+   * option is ignored with a warning while every start repeats it with the same voters.
    */
   readonly abandonVoters?: boolean | undefined;
   /**

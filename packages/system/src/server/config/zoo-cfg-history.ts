@@ -1,4 +1,7 @@
-/** The keys of zoo.cfg for readers of changes. */
+/**
+ * The keys of zoo.cfg for readers of changes. `quorate.changeReaders./` grants the whole tree.
+ * `quorate serve` takes these settings only from a zoo.cfg.
+ */
 import { type Acl, parseAcl } from '@quorate/protocol/internal';
 import { checkChosenOption, HISTORY_BYTES_MAX, type HistoryOptions } from '@quorate/server/internal';
 import type { Setting, ZooCfgKeys } from './zoo-cfg-keys.js';

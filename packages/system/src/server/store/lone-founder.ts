@@ -18,7 +18,8 @@ const JOIN_ADVICE =
 
 /**
  * Checks a server that is about to found an ensemble from restored or imported data. Of the servers
- * that name only themselves, just one may do that: the former voter with the lowest sid.
+ * that name only themselves, just one may do that: the former voter with the lowest sid. It warns
+ * that it is an ensemble of one. A standalone server starts with that warning, whatever its sid is.
  *
  * @returns true if this server founds an ensemble of one from the data of several voters.
  * @throws Error if this server is another one, and does not abandon the voters.

@@ -4,7 +4,8 @@ import { buildCommand, buildModules } from './javascript.mjs';
 import { writeNotices } from './notices.mjs';
 
 /**
- * Fills the folder `dist` of a package that has these entry points.
+ * Fills the folder `dist` of a package that has these entry points. Their packages are built in,
+ * and all others are imported by name.
  * @param {readonly import('./workspace.mjs').Entry[]} entries
  * @param {string} dist
  */

@@ -7,7 +7,8 @@
  * `stand-ins.json` has a module for each file, which takes that file's values from the build.
  *
  * A build lies in `node_modules/.cache/builds`, under a digest of its sources, so it cannot be
- * stale. One that is unused for a day is removed. Stack traces name the lines of the sources.
+ * stale. One that is unused for a day is removed. Stack traces name the lines of the sources. An
+ * import of a single file loads its whole package, also the parts that load only on demand.
  */
 import { statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

@@ -1,4 +1,8 @@
-/** Packs the package `quorate` into `quorate.tgz`, or into the file that the argument names. */
+/**
+ * Packs the package `quorate` into `quorate.tgz`, or into the file that the argument names.
+ *
+ * It works on a copy, so package.json and the pages stay unchanged.
+ */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';

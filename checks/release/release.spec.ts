@@ -1,5 +1,6 @@
 // Follows the page on publishing with a clone of the last commit and a registry on loopback, and
-// installs from there.
+// installs from there. It runs the README's examples, and looks for outdated statements and broken
+// links in every packed page.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -10,7 +10,12 @@
  * A campaign of 2,000 seeds or more also fails if one of the rare events has never happened.
  *
  * A listing must be the subtree at its cursor. After a restore, a loop must truly continue or end
- * with an error. No refusal may come without its cause, and no data without a grant.
+ * with an error. No refusal may come without its cause, and no data without a grant. Neither a
+ * listing nor NOW may be older than its call. No server may stop by itself, and after the faults
+ * every consumer must catch up.
+ *
+ * Servers crash, stall, are wiped, split, replaced and restored. Their stores are in memory, or on
+ * disks with small segments. Their messages to each other take no time.
  */
 import { isDeepStrictEqual, parseArgs } from 'node:util';
 import { command, whole } from '../../harness/command-line.ts';

@@ -15,6 +15,8 @@
  *
  * Exits with 1 if a property fails, a scope is not exhausted, or a bug is not found. Exits with 2
  * if the command line is invalid.
+ *
+ * A scope that begins at `start` with three servers and a crash is already too large.
  */
 import { parseArgs } from 'node:util';
 import type { Scope } from '../../../packages/testkit/src/self-test/model/scope.ts';

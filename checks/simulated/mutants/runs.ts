@@ -1,4 +1,10 @@
-/** The runs that together try every mutant of the repository. */
+/**
+ * The runs that together try every mutant of the repository.
+ *
+ * A mutant of the catalogue runs under `rules` if it has a `rule` or a `test`, and under `mutants`
+ * if it has a `level`. Those beside another check run by its option `--mutants`. After a new random
+ * draw in the code, a mutant can need many more seeds.
+ */
 import type { Mutant } from '../../harness/mutant.ts';
 import * as crash from '../../real/crash/mutants.ts';
 import * as flood from '../../real/flood/mutants.ts';

@@ -1,4 +1,8 @@
-/** One short run of Zab alone, in which any servers return on older copies of their stores. */
+/**
+ * One short run of Zab alone, in which any servers return on older copies of their stores.
+ *
+ * The other servers run, freeze or crash meanwhile. Backups take time, and may fail.
+ */
 import { type KnownCommit, Replica, type Sid, type Storage } from '@quorate/zab/internal';
 import { SimWorld } from '../../../packages/testkit/src/sim-world.ts';
 import { drawKnobs, type Knobs } from '../../../packages/testkit/src/world/knobs.ts';

@@ -1,4 +1,9 @@
-/** Plays one seed on a build and on the releases before it, and says what is wrong or worse. */
+/**
+ * Plays one seed on a build and on the releases before it, and says what is wrong or worse.
+ *
+ * Failed calls, repeats, waits and memory may exceed the figures of a release by a quarter, and by
+ * a margin for the phase of timers.
+ */
 import { pathToFileURL } from 'node:url';
 import type { Build, Kind } from './play.ts';
 import type { Outcome } from './world.ts';

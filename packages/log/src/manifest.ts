@@ -1,7 +1,8 @@
 /**
  * A store's manifest: the epochs, the mark, and the list of live files.
  *
- * Writing a new manifest is the atomic commit point of any change that spans several files.
+ * Writing a new manifest is the atomic commit point of any change that spans several files. A file
+ * that a manifest lists is never renamed or truncated.
  */
 import { crc32, isProtocolError, JuteReader, JuteWriter, type Zxid } from '@quorate/protocol/internal';
 import type { Mark } from '@quorate/zab';

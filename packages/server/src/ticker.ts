@@ -1,10 +1,11 @@
 /**
  * The timer of a server's ticks. It leaves out those with nothing to do, because waking a process
- * costs far more than a tick does (docs/decisions/services.md#shared-server).
+ * costs far more than a tick does.
  *
  * A leader without other members *rests* until the next full second, or until a connection or a
- * message arrives. It cannot notice a stall meanwhile, so it rests only while every session has
- * half of its timeout left. Clients still ping, because nothing else shows a frozen process.
+ * message arrives. So sessions expire when they would without rests. It cannot notice a stall
+ * meanwhile, so it rests only while every session has half of its timeout left. Clients still ping,
+ * because nothing else shows a frozen process.
  */
 import { type Clock, setTick, type Timer } from '@quorate/ports/internal';
 

@@ -1,6 +1,6 @@
 /**
  * Ends sessions before their timeout, on a single server whose clients share its computer
- * (docs/decisions/services.md#shared-server). There are two reasons.
+ * (docs/decisions/services.md#dead-processes). There are two reasons.
  *
  * - The process is gone. Each process listens on a socket for each of its sessions. The system
  *   accepts connections to it for a frozen process, and refuses them for a dead one. If the socket
@@ -13,7 +13,12 @@
  * A client that closes its session while no host answers leaves its dead socket behind, so that a
  * host ends the session. So does a coordinator that gives up its session, once its callbacks have
  * ended. The sessions of a restored backup get their whole timeout, because a blocked process may
- * still hold a lock of the directory that was replaced.
+ * still hold a lock of the directory that was replaced. A plain client's session that was given up
+ * gets its timeout too, because nobody knows when its work ends.
+ *
+ * The record counts only if the next epoch directly follows its own, because another server may
+ * have run in between. The epoch also jumps if it is behind the clock, or if a flush stalls during
+ * the start.
  */
 import { assert } from '@quorate/protocol';
 

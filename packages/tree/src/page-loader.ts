@@ -1,6 +1,7 @@
 /**
  * Reads a tree that page-snapshot.ts has written. It trusts no number: any bytes give a well-formed
- * tree or a `ProtocolError`, in linear time.
+ * tree or a `ProtocolError`, in linear time. Computing the links that were left out also proves
+ * that the rows form a tree.
  */
 import { type Acl, JuteReader, readAclList, type Steps } from '@quorate/protocol/internal';
 import { BUILT_IN_PATHS } from './built-in-znodes.js';

@@ -5,6 +5,9 @@
  *
  * A log does not say which of its txns are committed. So a server with a directory keeps a note of
  * one. The note needs no flush, because every earlier note is true as well.
+ *
+ * After a restart, a server also knows its snapshot, and all txns before the last epoch of its log.
+ * A zxid with the counter 0 is no commit, and neither is the initial history of a founder.
  */
 import { counterOf, crc32, epochOf, makeZxid, type Zxid } from '@quorate/protocol/internal';
 import type { Log } from './log.js';

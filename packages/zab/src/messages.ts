@@ -53,7 +53,8 @@ export type Message =
   /**
    * damaged server → any server: requests the txns above `after` and below `before`. It is the
    * first message on its channel. With `standing`, it comes from a founder and requests the
-   * receiver's standing instead of txns.
+   * receiver's standing instead of txns. A learner also sends it to its leader (rule 61), and the
+   * leader of a static ensemble to a voter that it misses.
    */
   | { readonly type: 'MEND'; readonly ensembleId: string; readonly after: Zxid; readonly before: Zxid; readonly standing?: FounderStanding }
   /**
@@ -108,7 +109,7 @@ export type Message =
   /**
    * leader → learner and back: a heartbeat. The leader's payload lists the synchronized voters, one
    * byte each. It is empty if the list has not changed on this channel. The reply echoes `round`,
-   * and carries data from the learner's application to the leader's.
+   * and carries data from the learner's application to the leader's. An unasked reply has round 0.
    */
   | { readonly type: 'PING'; readonly round: number; readonly payload: Uint8Array }
   /** learner → leader: a request of the application. */

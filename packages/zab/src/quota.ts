@@ -1,6 +1,6 @@
 /**
- * Bounds the votes and dials that a server sends to each other server in one tick
- * (rule 57, docs/decisions/elections.md#timeouts).
+ * Bounds the votes and dials that a server sends to each other server in one tick (rule 57,
+ * docs/decisions/elections.md#the-quota).
  *
  * Servers that disagree about the members, or that hear each other in one direction only, can
  * provoke each other for ever: a vote causes an answer or a dial, and that causes the next vote.

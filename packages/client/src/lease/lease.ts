@@ -20,8 +20,11 @@
  * Invariant: `#renewedAt` is the time at which an answered request was sent.
  *
  * The lease is checked on a timer, when the signal is read, and before each incoming message,
- * because a paused process reads its sockets before it runs its timers. Apache's servers let later
+ * because a paused process reads its sockets before it runs its timers. Apache's servers make later
  * calls wait behind a renewal, so a distant follower of theirs calls for a longer timeout.
+ *
+ * Setting the wall clock forward ends a lease early, which is safe. Recipes read the signal before
+ * they wait for a lock.
  */
 import type { Clock, Timer } from '@quorate/ports';
 import { ErrorCode, Xid } from '@quorate/protocol/internal';

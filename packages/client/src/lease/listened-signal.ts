@@ -1,4 +1,10 @@
-/** Finds out whether anything is bound to a signal. The platform does not tell. */
+/**
+ * Finds out whether anything is bound to a signal. The platform does not tell.
+ *
+ * `timers/promises` and Node's `fetch` read `aborted` when they are called, so they see a stall. A
+ * derived signal and a browser's `fetch` notice it only when the original is read, or in the next
+ * turn of the event loop.
+ */
 
 /** Calls `onChange` when a signal gets its first listener, and when it loses its last. */
 export function watchListeners(signal: AbortSignal, onChange: (hasListeners: boolean) => void): void {

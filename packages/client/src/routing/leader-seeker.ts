@@ -1,6 +1,7 @@
 /**
  * Keeps a client at the leader, whose answers to writes take two hops less
- * (docs/decisions/clients.md#following). A server is named by its index in the connector.
+ * (docs/decisions/clients.md#coordinators-prefer-the-leader). A server is named by its index in the
+ * connector.
  *
  * It moves the client at most once in an epoch, so a leader that fails it is not tried again.
  *

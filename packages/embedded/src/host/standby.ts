@@ -4,7 +4,7 @@
  *
  * The guests start their threads in groups, half a second apart. A host that closes tells the first
  * guest in advance. A guest loads the thread's code soon after its start, because a deployment may
- * later remove that file.
+ * later remove that file. A thread that does not get the lock ends.
  */
 
 import { forwardAbort, pause } from '@quorate/client/internal';

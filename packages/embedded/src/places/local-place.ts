@@ -34,7 +34,10 @@ import type { Place, PlaceOptions, SessionOptions } from './place.js';
  */
 const FILE_SESSION_TIMEOUT_MS = 30_000;
 
-/** A client that closes has no lease to keep, so by default it gives a silent host up sooner. */
+/**
+ * A client that closes has no lease to keep, so by default it gives a silent host up sooner. That
+ * is after two thirds of this time, or 3.3 s.
+ */
 const FILE_CLOSING_TIMEOUT_MS = 5_000;
 
 /** The time between two looks for renewed certificates. */

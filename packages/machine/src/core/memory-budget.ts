@@ -32,6 +32,7 @@
  * The figures are estimates. No command reads them, so tuning needs no new version of a machine.
  * But a smaller room rejects tasks that the last release accepted. After any change, run
  * `npm run check limits`, which compares the peak memory of real processes with their containers.
+ * The room must stay so low that a rollback opens a full queue whose tasks have all failed.
  */
 import type { MemoryLimits, MemoryUsage } from '@quorate/ports/internal';
 import { MachineError } from './machine-error.js';

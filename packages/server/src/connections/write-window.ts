@@ -142,7 +142,11 @@ export class WriteWindow<Port> {
     this.#writes.push(write);
   }
 
-  /** Notes that a write has crossed the links, and so have all before it. It is idempotent. */
+  /**
+   * Notes that a write has crossed the links, and so have all before it. It is idempotent. At a
+   * follower, a write has crossed once its proposal arrives, so that window guards only its own
+   * link. At the leader, it has crossed once a quorum answers a heartbeat behind it.
+   */
   onPassed(write: PendingRequest): void {
     if (write.departure === undefined) return;
     this.#movedAtMs = this.#options.clock.now();

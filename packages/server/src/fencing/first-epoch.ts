@@ -5,6 +5,9 @@
  * A restore takes the epoch of the present time, or the store's own if that is greater. It adds
  * 256, and 16 times the square root of the data's age in seconds. etcd's `--bump-revision` has the
  * same purpose.
+ *
+ * A new ensemble of separate servers begins at epoch 1, as in ZooKeeper, unless it has a
+ * `minFencingToken`.
  */
 import { EPOCH_MAX, epochOf, joinPath, type Zxid } from '@quorate/protocol/internal';
 import type { DataTree, NodeHandle } from '@quorate/tree';

@@ -8,7 +8,9 @@
  * Everything else is flushed, with all txns before it. That includes sequential znodes and the txns
  * of sessions, whose numbers must never be used again, and every 256th txn. The log is flushed
  * before a snapshot or a manifest becomes valid. If only the process dies, the next host finds a
- * volatile txn in the system's cache. A backup may have locks that the store has lost.
+ * volatile txn in the system's cache. A backup may have locks that the store has lost. A store
+ * records only flushed data as durable, so a start takes missing volatile txns for an unfinished
+ * write, and not for damage.
  */
 
 import { CONTAINER_OWNER, CreateMode, counterOf, type MultiOp, OpCode, type Zxid } from '@quorate/protocol/internal';

@@ -4,7 +4,8 @@
  *
  * A request never waits for a change, because it holds up all later ones of its connection. A turn
  * scans one read of the log. The store gets one read at a time, and pages from memory do not wait
- * for it.
+ * for it. A read has 256 KiB, or one larger txn. It waits for no write, and its failure only fails
+ * that page.
  */
 import type { Clock, Timer } from '@quorate/ports';
 import {

@@ -99,7 +99,10 @@ export function isHandOver(request: Request): boolean {
   return request.type === OpCode.delete && request.path === LEADER_PATH;
 }
 
-/** Returns the ids with which a write goes to the leader. */
+/**
+ * Returns the ids with which a write goes to the leader. For a hand-over, this server decides
+ * whether its client is an administrator, and tells the leader.
+ */
 export function forwardedIds(tree: DataTree, policy: AdminPolicy, pending: PendingRequest, request: Request): AuthIds {
   return isHandOver(request) && isAdministrator(tree, policy, pending) ? [...pending.authIds, ALLOWED_ID] : pending.authIds;
 }

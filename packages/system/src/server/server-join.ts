@@ -3,7 +3,8 @@
  * and then adds itself with an ordinary reconfig request (docs/decisions/elections.md#joining).
  *
  * If a change gives a sid to another computer, the connections to the former one are closed, so
- * that its ACKs do not count.
+ * that its ACKs do not count. The members connect back to a non-member at the address that it
+ * announces.
  */
 import { type Client, closeWithin, isCurableLogin, pause, throwIfAborted, withSignals } from '@quorate/client/internal';
 import { connect } from '@quorate/connect';

@@ -1,6 +1,7 @@
 /**
  * A file that names a committed txn, so that a server knows after a restart what it must not give
- * up. It is never flushed, and may be old, torn or missing: that only hides a loss.
+ * up. It is never flushed, and may be old, torn or missing: that only hides a loss. It has the zxid
+ * and a checksum of that txn, and is rewritten once in a tick and at a stop.
  */
 import { constants, readFileSync } from 'node:fs';
 import { join } from 'node:path';

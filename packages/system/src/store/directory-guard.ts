@@ -5,7 +5,8 @@
  * Before a change and after a flush, the path must still lead to the lock and the open files. That
  * is checked in full only if the directory's ctime has changed, or after 0.5 s on a mount that may
  * cache it. Copying over the files leaves that ctime, so the start of each file's last write is
- * read back too. At the first difference the store fails, and writes nothing more.
+ * read back too. At the first difference the store fails, and writes nothing more. With these
+ * checks and the note, a write takes about seven system calls.
  */
 import { type Stats, statSync } from 'node:fs';
 import type { DiskError } from '@quorate/ports';

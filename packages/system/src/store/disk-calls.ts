@@ -2,7 +2,7 @@
  * Chooses the thread for each call of one disk.
  *
  * The event loop of `file:` makes its calls itself while the disk is fast, except for snapshots and
- * flushes of over 2 MiB. So that server stands still while its log hangs.
+ * flushes of over 2 MiB. So that server stands still while its log hangs. It keeps no disk thread.
  */
 import { macrotask, nextTick, onceClosed, realClock } from '@quorate/ports/internal';
 import { system } from '../system.js';

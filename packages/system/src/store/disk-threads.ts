@@ -12,6 +12,10 @@
  * Busy stores add up to 4 threads. A queue that stands still for 10 ms adds another, up to 32, and
  * a spare one ends after 10 s. If Node cannot start a thread, its pool takes over after a warning.
  * The thread of `file:` and `join` does not track its files, so they stay open if it crashes.
+ *
+ * The stores of one event loop share these threads, and one is kept while a store is open. In a
+ * tracking worker, a file is closed by the thread that has opened it, which may hang in another
+ * call. Blocking the event loop briefly for a thread's answer would make a write no faster.
  */
 import { isMainThread } from 'node:worker_threads';
 import { isBunOrDeno, nextTick, realClock, type Timer } from '@quorate/ports/internal';

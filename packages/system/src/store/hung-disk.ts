@@ -4,6 +4,9 @@
  *
  * The time for which the process is frozen does not count in a wait. The kernel may keep even a
  * killed process until its device answers.
+ *
+ * A last line goes to stderr before the kill. The first process of a container cannot kill itself,
+ * and aborts instead.
  */
 import { write } from 'node:fs';
 import { endsWithinRunning } from '@quorate/client/internal';

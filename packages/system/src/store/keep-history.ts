@@ -1,6 +1,9 @@
 /**
  * Keeps the history of a store in a folder, which is a store too (docs/reference/data-formats.md).
  * It links the files where it can, so it needs no memory and hardly any room.
+ *
+ * A store never changes a byte that counts in a segment or a snapshot. The folder gets manifests of
+ * its own, which give the end of the last segment, so later appends do not reach it.
  */
 import { constants } from 'node:fs';
 import { join } from 'node:path';

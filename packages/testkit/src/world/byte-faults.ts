@@ -1,6 +1,7 @@
 /**
  * The ways in which a byte transport can break its contract. `framed` must detect all of them, and
- * must never deliver a message that they have corrupted.
+ * must never deliver a message that they have corrupted. A channel loses, repeats, reorders,
+ * corrupts or misdelivers bytes, falls silent, or delivers after a close.
  */
 import { type Random, randomBelow } from '@quorate/ports';
 import { chance, pick } from './random-streams.js';

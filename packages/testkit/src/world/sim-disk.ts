@@ -4,6 +4,8 @@
  * In a crash, a random prefix of the pending log writes survives, and the last of them may be
  * partial. Each pending epoch or mark survives independently. Unfinished background snapshots are
  * lost.
+ *
+ * It also behaves in ways that the `Storage` interface allows, but the shipped store does not use.
  */
 
 import { assert, type Zxid } from '@quorate/protocol';

@@ -1,6 +1,8 @@
 /**
  * The unit in which a server measures disks: the *check*, which is one firing of the timer `disk`.
- * A process that is frozen makes no checks, so it does not blame its disk for that time.
+ * A process that is frozen makes no checks, so it does not blame its disk for that time. The timer
+ * runs only while something is unfinished. A check waits for several turns of the event loop, so a
+ * busy process is not taken for a slow disk either.
  */
 import type { Limits } from '../limits.js';
 import type { Timing } from '../timing.js';

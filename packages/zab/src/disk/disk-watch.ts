@@ -14,6 +14,9 @@
  * A disk that is steadily near the limit stays sick for ten minutes at a time. Once a server serves
  * again, `may-stop` counts on it at most 4 s later. A sick server takes in 16 MiB of unwritten
  * data, or what has arrived before the verdict if that is more.
+ *
+ * The factor of eight in rule 52 allows for equal disks that flush at different moments, or that
+ * begin a new segment.
  */
 import { membersOf, type Zxid } from '@quorate/protocol/internal';
 import type { Limits } from '../limits.js';

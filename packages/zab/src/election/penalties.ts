@@ -2,7 +2,7 @@
  * The exceptions to "the best vote wins". Fast leader election is deterministic, so a server that
  * can win but cannot lead would win for ever. A penalty lets another server win. Each server keeps
  * its own penalties, and tells nobody. A mistake here can keep an ensemble without a leader, but
- * cannot lose data (docs/decisions/elections.md#timeouts).
+ * cannot lose data (docs/decisions/elections.md#leader-flapping).
  *
  * "We" are this server, and S is another. A *timeout* is a firing of the timer at which we resend
  * our vote. Its delay doubles from a tenth of a tick to one tick, so four usually take 1.5 ticks.

@@ -154,7 +154,8 @@ export class HistorySender {
 
   /**
    * Ends the history and starts forwarding: proposals to a follower, committed txns to an observer
-   * (rule 14, `Leader.startForwarding`).
+   * (rule 14, `Leader.startForwarding`). A COMMIT comes just before NEWLEADER, so a learner that
+   * joins an established leader learns the commit.
    */
   #startForwarding(learner: Learner): void {
     assert(learner.hasSyncPlan, 'a history begins with DIFF, TRUNC or SNAP');

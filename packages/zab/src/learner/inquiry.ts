@@ -5,6 +5,9 @@
  *
  * The questions are MEND, which every release answers. Only a proof counts. Silence is none, and
  * neither is a log that begins after the txn.
+ *
+ * Observers and late voters ask even in a failover. An answer carries the whole txn, which takes
+ * time on a slow link. A leader that cannot read its log there answers that it does not know.
  */
 import { counterOf, crc32, epochOf, makeZxid, type Zxid } from '@quorate/protocol/internal';
 import type { Found } from '../founding/peer-poll.js';

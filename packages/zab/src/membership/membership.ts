@@ -5,6 +5,9 @@
  * - Its own history. A leader takes its quorums from this alone, and safety rests on that.
  * - The notifications of other servers. They tell a server that has missed changes whom to ask and
  *   whose votes to count.
+ *
+ * A notification changes the quorums of a leader in one case only: it may report that the pending
+ * change in its own log is committed.
  */
 import { formatConfig } from '@quorate/protocol/internal';
 import type { Effect } from '../io.js';

@@ -5,6 +5,8 @@
  * 1. The opener sends its hello in a frame without a nonce.
  * 2. The acceptor replies with its hello. The opener's nonce proves that the reply is fresh.
  * 3. The opener sends an empty frame. The acceptor's nonce proves that step 1 was not a replay.
+ *
+ * Sending the nonces costs one round trip for each channel.
  */
 import { isProtocolError, JuteReader, JuteWriter } from '@quorate/protocol';
 import type { Sid } from '../membership/config.js';

@@ -6,6 +6,8 @@
  * A query is an entry too, so it sees every completed command. Only the coordinator's queues have
  * queries. After each new connection the caller asks before it sends, because servers that have
  * gone back may have given its session's number to another. It also asks after five idle minutes.
+ * An answer says since which request its replica has seen them all, and the caller asks the earlier
+ * queries again.
  */
 import { Backlog, type Clock, type Random, type Timer } from '@quorate/ports/internal';
 import { concatBytes } from '@quorate/protocol/internal';

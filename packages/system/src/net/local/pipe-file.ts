@@ -4,6 +4,13 @@
  * Every user can list the pipes, open one for reading, and take the name of one that has ended. So
  * each side begins with a password from this file, and says nothing else until it has heard the
  * other's. The passwords serve one pipe. A program that takes its name later learns a useless one.
+ *
+ * The file has one line: `quorate-pipe`, the random part of the pipe's name, the caller's password,
+ * the owner's password, the owner's pid, and the id of the file itself. A copy has another id.
+ *
+ * A pipe has Node's default rights, so only its creator and administrators may write to it. A
+ * caller takes the owner for dead if the pipe is missing, the password is wrong, or no process has
+ * the pid.
  */
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { closeSync, openSync, readFileSync, unlinkSync, writeFileSync } from 'node:fs';

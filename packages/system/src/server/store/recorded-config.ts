@@ -75,7 +75,8 @@ function obstacleOf(recorded: readonly Config[], config: ServerConfig): string |
 
 /**
  * Turns a member's store into a founder's, like a restored backup. The mark is written first. After
- * a crash between the writes, the store is a member's without a vote, and this can be repeated.
+ * a crash between the writes, the store is a member's without a vote, and this can be repeated. In
+ * the opposite order, it would keep its vote in the old ensemble without that configuration.
  */
 async function leaveEnsemble(storage: Storage, image: StoredImage): Promise<StoredImage> {
   const { snapshot, mark, acceptedEpoch } = detachedImage(image, realClock.wallNow());

@@ -1,6 +1,7 @@
 /**
  * Finds out whether the holder of a lock lives. If its socket cannot tell, the holder is asked
  * through the directory: a question is an empty file, and the holder answers by removing it.
+ * `doctor` and `backup` ask too, and may leave the empty files of a question.
  */
 import { existsSync, statSync } from 'node:fs';
 import { clearTimeout, setTimeout } from 'node:timers';

@@ -1,4 +1,9 @@
-/** Disk faults: disks fail, fill up, slow down and lose data. */
+/**
+ * Disk faults: disks fail, fill up, slow down and lose data.
+ *
+ * A disk may also be corrupted, wiped or rolled back. If no quorum has the data then, the servers
+ * must stay down.
+ */
 
 import type { Sid } from '@quorate/zab';
 import type { Part } from '../../world/disk-content.js';

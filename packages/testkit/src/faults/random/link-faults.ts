@@ -1,4 +1,9 @@
-/** Network faults between servers. */
+/**
+ * Network faults between servers.
+ *
+ * Partitions are full, partial or one-way. Links flap, become slow, narrow or distant, or drop
+ * large messages or new connections. Connections are reset or left half-open.
+ */
 import type { Sid } from '@quorate/zab';
 import type { LinkDefect } from '../../world/link.js';
 import { between, chance, millis, pick, shuffled } from '../../world/random-streams.js';

@@ -1,4 +1,8 @@
-/** Faults of processes and their clocks. */
+/**
+ * Faults of processes and their clocks.
+ *
+ * One or all servers crash, a process pauses, a clock drifts or jumps, or a leader hands over.
+ */
 import type { Sid } from '@quorate/zab';
 import { between, chance, millis, pick, shuffled } from '../../world/random-streams.js';
 import type { FaultContext } from './fault-context.js';

@@ -1,6 +1,10 @@
 /**
  * An operator who changes the members. A change takes milliseconds, so random faults would rarely
  * hit one. Many changes therefore come with a fault that is aimed at them.
+ *
+ * Changes concern voters, observers, weights and groups, and may compete. A removed server returns,
+ * is replaced or stays away. The operator calls `Server.reconfigure`: simulated clients send no
+ * `reconfig`, and simulated servers have no addresses.
  */
 import { ErrorCode, formatConfig, membersOf } from '@quorate/protocol/internal';
 import type { Config, Sid } from '@quorate/zab';

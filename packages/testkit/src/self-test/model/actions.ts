@@ -1,4 +1,10 @@
-/** The transitions of the model: which actions are enabled in a world, and their results. */
+/**
+ * The transitions of the model: which actions are enabled in a world, and their results.
+ *
+ * Each input of a server is one step, and a restart counts against no budget. A store flushes its
+ * orders in order, any number at once. An application applies txns at once, and each proposed run
+ * has one txn. A message on an old channel may arrive after a new one has opened.
+ */
 import type { Sid, TimerName } from '@quorate/zab';
 import { Draft } from './draft.js';
 import { elect } from './elect.js';

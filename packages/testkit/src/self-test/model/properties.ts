@@ -2,6 +2,12 @@
  * The properties that the model checks. Each is checked at the step that could break it, using only
  * storage orders and effects. `committed` is the global log: all delivered txns in the order of
  * their first delivery. A store contains only flushed data.
+ *
+ * Besides those that the functions name, a txn is never delivered if a later leader has started
+ * without it (InitialHistoryIntegrity), and an epoch has no holes (LocalPrimaryOrder). Only an
+ * epoch's leader proposes, and uses each zxid once (PrimaryIntegrity). Epochs never descend
+ * (PersistMonotonicity). The core accepts its store (StartsUnaided), and none of its assertions
+ * fails (Invariant).
  */
 import { counterOf, epochOf, type Zxid } from '@quorate/protocol';
 import type { Config, Message, Run, Sid, Snapshot } from '@quorate/zab';

@@ -8,6 +8,8 @@
  *
  * If too many disks are lost for a quorum to vote, the ensemble must stay down instead. If a
  * change of the members is under way, the core has a quorum of both configurations.
+ *
+ * The quorum must recover even if it loses servers once more.
  */
 
 import type { Random } from '@quorate/ports';

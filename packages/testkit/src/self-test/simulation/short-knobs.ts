@@ -2,6 +2,10 @@
  * The knobs of a short run. Faults of liveness need a rare combination of members, delays and
  * faults, but little time and few txns. So a short run draws each of these independently, and
  * lasts only a few timeouts.
+ *
+ * Ports refuse channels, votes and channels fail in one direction, disks hang while other servers
+ * return empty, and servers disagree about who may lead. As in long runs, each server must keep its
+ * quota, and every member must recover.
  */
 import type { Knobs } from '../../world/knobs.js';
 import { between, chance, pick, RandomStreams } from '../../world/random-streams.js';

@@ -4,7 +4,7 @@
  * ZooKeeper's FOLLOWERINFO carries a `LearnerInfo`, and its LEADERINFO a protocol version. Apache
  * servers ignore any bytes after these, so Quorate servers identify themselves there. After
  * LEADERINFO, two Quorate servers switch to their own packet type
- * (docs/decisions/servers.md#apache-peers).
+ * (docs/decisions/servers.md#apache-peers). A server without that marker counts as Apache.
  */
 import { epochOf, JuteReader, JuteWriter, makeZxid, ProtocolError, SID_MAX, type Zxid } from '@quorate/protocol/internal';
 import type { Sid } from '../../membership/config.js';

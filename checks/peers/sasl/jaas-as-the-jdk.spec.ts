@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pick, type Random, randomBelow, SeededRandom } from '@quorate/ports/internal';
+import { UNDECODED_LINE } from '@quorate/protocol/internal';
 import { expandProperties, type JaasSections, parseJaas } from '../../../packages/connect/src/sasl/jaas-syntax.ts';
 import { JVM } from '../../harness/apache.ts';
 import { test } from './fixtures.ts';
@@ -37,7 +38,12 @@ test('mistyped files are read alike, or refused by both', ({ folder }) => {
   for (const [index, text] of texts.entries()) writeFileSync(join(folder, String(index)), text);
   const java = [...JVM, '-Dapp=shop', join(import.meta.dirname, 'ReadJaas.java'), folder];
   const theirs = execFileSync('java', java, { encoding: 'utf8', maxBuffer: 2 ** 28 }).split('\n');
-  for (const [index, text] of texts.entries()) assert.deepEqual({ text, read: ourReading(text) }, { text, read: theirs[index] });
+  for (const [index, text] of texts.entries()) {
+    const read = ourReading(text);
+    // Only Quorate refuses a zero, as the sign of UTF-16 without a byte-order mark.
+    if (read === UNDECODED_LINE) assert.ok(text.includes('\0'), text);
+    else assert.deepEqual({ text, read }, { text, read: theirs[index] });
+  }
   const refused = theirs.filter((line) => line === 'refused').length;
   assert.ok(refused > texts.length / 10 && refused < texts.length * 0.9, `${refused} files are refused, so one outcome is hardly tried`);
 });
@@ -59,7 +65,7 @@ function ourReading(text: string): string {
     for (const name of sections.keys()) lineOf(sections, name);
     return lineOf(sections, 'Client') + lineOf(sections, 'Server');
   } catch (error) {
-    if (error instanceof SyntaxError) return 'refused';
+    if (error instanceof SyntaxError) return error.message.endsWith(UNDECODED_LINE) ? UNDECODED_LINE : 'refused';
     throw error;
   }
 }

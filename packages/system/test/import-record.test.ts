@@ -103,7 +103,7 @@ test('a store in a directory of its own watches its source, until its note is de
   const dataDir = await imported(directory, folder());
   expect(await outcome(dataDir)).toBe('serves');
   runApache(directory, NEXT, [WRITE]);
-  expect(await outcome(dataDir)).toContain(`delete ${join(dataDir, NOTE)}`);
+  expect(await outcome(dataDir)).toContain(`delete ${join(dataDir, NOTE)}. Do that too if ${directory} now has other data`);
   rmSync(join(dataDir, NOTE));
   expect(await outcome(dataDir)).toBe('serves');
 });

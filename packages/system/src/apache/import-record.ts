@@ -71,7 +71,8 @@ export async function whyOvertaken(dataDir: string, image: StoredImage, apacheLo
   return (
     `${fact} ${ownWritesText(dataDir, image, record)}` +
     `Stop Apache, and choose the same side on every server. To go on with Apache's data, ${clear}, and import again. ` +
-    `To go on with the store, and without those writes, ${keep}`
+    `To go on with the store, and without those writes, ${keep}` +
+    (isInPlace ? '' : `. Do that too if ${directory} now has other data, such as an export`)
   );
 }
 

@@ -6,9 +6,7 @@
  * several times a second.
  *
  * Under a full load of large values, the smaller growth saves about 35 MB, and costs up to a fifth
- * of the rate. Small writes keep their rate. Node refuses the flag in `NODE_OPTIONS`, so a user
- * runs `node --heap-growing-percent=300 "$(npm root)/quorate/dist/esm/bin.js" serve zoo.cfg`. After
- * a global installation by npm, the path is `"$(command -v quorate)"`.
+ * of the rate. Small writes keep their rate.
  */
 import { setFlagsFromString } from 'node:v8';
 import { memoryLimits } from '@quorate/ports/internal';

@@ -57,7 +57,7 @@ async function call<T>(url: URL, init: RequestInit): Promise<T> {
 export interface Polled<T> {
   /** The last answer. It stays after a failure. */
   readonly data?: T | undefined;
-  /** The last answer for any key. A pager that stays while its next page is read keeps the focus. */
+  /** The last answer for any key. With it, a pager stays and keeps the focus during a read. */
   readonly latest?: T | undefined;
   readonly error?: CallError | undefined;
   /** Asks again at once. */

@@ -32,7 +32,7 @@ test('the table has every link of a message', async () => {
 
 test.each(Object.entries(CURES))('%s has the cure', (link, words) => {
   const [, heading = '', page = ''] = /"(.+)" in (.+)/.exec(link) ?? [];
-  const section = new RegExp(String.raw`^(#+) ${RegExp.escape(heading)}\n([^]*?)(?=^(?!\1#)#{2,} |(?![^]))`, 'm');
+  const section = new RegExp(String.raw`^(#+) ${heading}\n([^]*?)(?=^(?!\1#)#{2,} |(?![^]))`, 'm');
   const [, , text] = section.exec(readFileSync(join(ROOT, page), 'utf8')) ?? expect.fail(`${page} lacks the heading`);
   for (const word of words) expect(text).toContain(word);
 });

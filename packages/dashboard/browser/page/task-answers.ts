@@ -33,7 +33,7 @@ export function useAnswer<T>(page: QueuePage, key: string | undefined, ask: (las
     );
     return { ...answer, page: present, atMs: performance.now() };
   });
-  return { ...polled, data: polled.data?.data, error: polled.error ?? polled.data?.error };
+  return { again: polled.again, data: polled.data?.data, error: polled.error ?? polled.data?.error };
 }
 
 function isDue({ error, page, atMs }: Asked<unknown>, present: QueuePage): boolean {

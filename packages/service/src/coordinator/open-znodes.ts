@@ -5,7 +5,7 @@
  * The coordinator does not change those ACLs itself, because that could lock out running instances.
  */
 import { allChildren, type Client, inBatches, unless } from '@quorate/client/internal';
-import { type Acl, joinPath, permissionLetters } from '@quorate/protocol/internal';
+import { type Acl, hasDigestHash, joinPath, Permission, permissionLetters } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes/internal';
 
 /** The folders whose children count. The folders do not, because an operator may have made them. */
@@ -13,6 +13,9 @@ const FOLDERS = ['values', 'queues', 'limiters', 'jobs', 'machines', 'leaders', 
 
 /** The number of ACLs that are read at a time. */
 const READS_MAX = 500;
+
+/** The rights that the creator of a znode needs to use it. */
+const USE = Permission.ALL & ~Permission.ADMIN;
 
 interface Protection {
   readonly root: string;
@@ -37,6 +40,22 @@ export async function refuseOpenZnodes(client: Client, { root, acl, signal }: Pr
     const names = (await ifReadable(allChildren(client, folder, { signal }))) ?? [];
     await inBatches(names, (name) => check(joinPath(folder, name)), READS_MAX);
   }
+}
+
+/**
+ * Returns the ACL for a coordinator without the option: that of the folder `locks`, which every
+ * coordinator creates, if it is closed. Otherwise a script would create open znodes in a protected
+ * service, and that service would be refused at some later restart.
+ */
+export async function inheritedAcl(client: Client, root: string, signal: AbortSignal): Promise<readonly Acl[] | undefined> {
+  const { acl } = (await ifReadable(client.getACL(joinPath(root, 'locks'), { signal }))) ?? {};
+  return acl !== undefined && rightsOfWorld(acl) !== Permission.ALL && acl.every(isCopyable) ? acl : undefined;
+}
+
+/** Returns false for a masked digest, and for an id that could not use what it creates. */
+function isCopyable({ id, perms }: Acl): boolean {
+  if (id.scheme === 'digest' && !hasDigestHash(id.id)) return false;
+  return (perms & Permission.CREATE) === 0 || (perms & USE) === USE;
 }
 
 function ifReadable<T>(read: Promise<T>): Promise<T | undefined> {

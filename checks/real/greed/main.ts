@@ -9,8 +9,9 @@
  * Exits with 1 if an answer is not the documented one, the server ends, or it computes for a second
  * while another client waits for a read. That time is the processor time of its event loop. On a
  * slow or busy processor, one indivisible request can take that second. Its trial then passes only
- * if the request's time is in proportion to that of a control on the same server. A read behind
- * large requests of many connections may wait in proportion to the time that they take one by one.
+ * if the request's time is in proportion to that of a control on the same server. For a multi with
+ * millions of watch events, that is the same multi under one watcher. A read behind large requests
+ * of many connections may wait in proportion to the time that they take one by one.
  */
 import { parseArgs } from 'node:util';
 import { bundle, inTemporaryFolder } from '../../harness/bundle.ts';

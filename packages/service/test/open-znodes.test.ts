@@ -1,6 +1,6 @@
 /** The option `acl`, if znodes were created without it. */
 import { defineMachine } from '@quorate/machine';
-import { type Acl, CREATOR_ALL_ACL, digestId, OPEN_ACL_UNSAFE, Permission, READ_ACL_UNSAFE } from 'quorate';
+import { type Acl, CREATOR_ALL_ACL, OPEN_ACL_UNSAFE, Permission, READ_ACL_UNSAFE } from 'quorate';
 import { describe, expect, test } from 'vitest';
 import { type Coordinator, openCoordinator } from '../src/index.js';
 import { World } from './support/world.js';
@@ -71,46 +71,25 @@ test('one open znode is found among many, and one of another login passes', asyn
 });
 
 describe('a script with the login and without acl', () => {
-  const entry = (perms: number, login = 'shop:secret'): Acl => ({ perms, id: { scheme: 'digest', id: digestId(login) } });
-  const ADMIN = entry(Permission.ALL, 'admin:secret');
-
-  /** Returns a world whose service has created the folders with `acl`. */
-  async function worldWith(acl: readonly Acl[] | undefined): Promise<World> {
-    const world = await World.start();
-    await world.settled(runWith(world, acl));
-    await world.settled(world.operator.addAuth('digest', 'admin:secret'));
-    return world;
-  }
-
   test.each([
-    ['closed', [...CREATOR_ALL_ACL, ADMIN]],
-    ['readable', [...READABLE, ADMIN]],
-  ])('gives all its znodes the ACL of a %s service, which goes on starting', async (_, acl) => {
-    const world = await worldWith(acl);
-    const aclsBelow = async (path: string): Promise<string[]> => {
-      const [own, { children }] = await Promise.all([world.operator.getACL(path), world.operator.getChildren(path)]);
-      return [JSON.stringify(own.acl), ...(await Promise.all(children.map((name) => aclsBelow(`${path}/${name}`)))).flat()];
-    };
-    const script = async (it: Coordinator): Promise<void> => {
-      await Promise.all(Object.values(USES).map((use) => use(it, world)));
-      (await it.queue('a')).work(() => {});
-      await world.sleep(100);
-      const acls = await aclsBelow('/quorate');
-      expect(acls.length).toBeGreaterThan(20);
-      expect(new Set(acls).size).toBe(1);
-      await runWith(world, acl);
-    };
-    await world.settled(runWith(world, undefined, script));
+    ['closed', CREATOR_ALL_ACL],
+    ['readable', READABLE],
+  ])('is refused in a %s service, which goes on starting', async (_, acl) => {
+    const world = await World.start();
+    const addTask = async (it: Coordinator) => (await it.queue('a')).add(1);
+    await world.settled(runWith(world, acl));
+    const message = expect.stringContaining('Give it the acl of the service');
+    expect(await world.failure(runWith(world, undefined, addTask))).toMatchObject({ code: 'CONFLICT', message });
+    await world.settled(runWith(world, acl, addTask));
+    await world.settled(runWith(world, OPEN_ACL_UNSAFE));
+    await world.settled(runWith(world, acl));
   });
 
-  test.each<[string, readonly Acl[] | undefined, (readonly Acl[])?]>([
-    ['the service has no acl', undefined],
-    ['it asks for that', [...CREATOR_ALL_ACL, ADMIN], OPEN_ACL_UNSAFE],
-    ['it sees only masked digests', [entry(Permission.ALL & ~Permission.ADMIN), ADMIN]],
-    ['the ACL of the folders lets it create, but not write', [entry(Permission.ALL & ~Permission.WRITE), ADMIN]],
-  ])('creates an open value if %s', async (_, ofService, ofScript) => {
-    const world = await worldWith(ofService);
-    await world.settled(runWith(world, ofScript, async (it) => (await it.value('a', ANY, { initial: 1 })).set(2)));
-    expect((await world.settled(world.operator.getACL('/quorate/values/a'))).acl).toEqual(OPEN_ACL_UNSAFE);
+  test('goes on starting if an operator has closed its folders since its first start', async () => {
+    const world = await World.start();
+    await world.settled(runWith(world, undefined));
+    await world.settled(world.operator.addAuth('digest', 'shop:secret'));
+    for (const path of ['/quorate', '/quorate/locks']) await world.settled(world.operator.setACL(path, CREATOR_ALL_ACL));
+    expect(await world.settled(runWith(world, undefined))).toBeUndefined();
   });
 });

@@ -5,7 +5,7 @@
  * The coordinator does not change those ACLs itself, because that could lock out running instances.
  */
 import { allChildren, type Client, inBatches, unless } from '@quorate/client/internal';
-import { type Acl, hasDigestHash, joinPath, Permission, permissionLetters } from '@quorate/protocol/internal';
+import { type Acl, joinPath, Permission, permissionLetters } from '@quorate/protocol/internal';
 import { RecipeError } from '@quorate/recipes/internal';
 
 /** The folders whose children count. The folders do not, because an operator may have made them. */
@@ -13,9 +13,6 @@ const FOLDERS = ['values', 'queues', 'limiters', 'jobs', 'machines', 'leaders', 
 
 /** The number of ACLs that are read at a time. */
 const READS_MAX = 500;
-
-/** The rights that the creator of a znode needs to use it. */
-const USE = Permission.ALL & ~Permission.ADMIN;
 
 interface Protection {
   readonly root: string;
@@ -43,19 +40,22 @@ export async function refuseOpenZnodes(client: Client, { root, acl, signal }: Pr
 }
 
 /**
- * Returns the ACL for a coordinator without the option: that of the folder `locks`, which every
- * coordinator creates, if it is closed. Otherwise a script would create open znodes in a protected
- * service, and that service would be refused at some later restart.
+ * Refuses a coordinator without `acl` in a service that has one. It would create open znodes there,
+ * and the service would be refused at some later restart. The ACL cannot be guessed for it, because
+ * a wrong one locks out other instances.
+ *
+ * Only a folder that was closed from its creation on counts. If an operator closes one under a
+ * running service, the refusal would strike that service at some later restart.
+ *
+ * @throws RecipeError CONFLICT
  */
-export async function inheritedAcl(client: Client, root: string, signal: AbortSignal): Promise<readonly Acl[] | undefined> {
-  const { acl } = (await ifReadable(client.getACL(joinPath(root, 'locks'), { signal }))) ?? {};
-  return acl !== undefined && rightsOfWorld(acl) !== Permission.ALL && acl.every(isCopyable) ? acl : undefined;
-}
-
-/** Returns false for a masked digest, and for an id that could not use what it creates. */
-function isCopyable({ id, perms }: Acl): boolean {
-  if (id.scheme === 'digest' && !hasDigestHash(id.id)) return false;
-  return (perms & Permission.CREATE) === 0 || (perms & USE) === USE;
+export async function refuseMissingAcl(client: Client, root: string, signal: AbortSignal): Promise<void> {
+  const path = joinPath(root, 'locks');
+  const found = await ifReadable(client.getACL(path, { signal }));
+  if (found === undefined || found.stat.aversion !== 0 || rightsOfWorld(found.acl) === Permission.ALL) return;
+  const fact = `${path} was created with an ACL, but this coordinator has no option acl, so its znodes would be open to every client`;
+  const step = 'Give it the acl of the service. If it only reads, or if no instance has that option, OPEN_ACL_UNSAFE will do';
+  throw new RecipeError('CONFLICT', `${fact}. ${step}`);
 }
 
 function ifReadable<T>(read: Promise<T>): Promise<T | undefined> {

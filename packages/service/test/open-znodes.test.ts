@@ -78,11 +78,18 @@ describe('a script with the login and without acl', () => {
     const world = await World.start();
     const addTask = async (it: Coordinator) => (await it.queue('a')).add(1);
     await world.settled(runWith(world, acl));
-    const message = expect.stringContaining('Give it the acl of the service');
+    const message = expect.stringContaining('Give it the acl and the login of the service');
     expect(await world.failure(runWith(world, undefined, addTask))).toMatchObject({ code: 'CONFLICT', message });
     await world.settled(runWith(world, acl, addTask));
-    await world.settled(runWith(world, OPEN_ACL_UNSAFE));
     await world.settled(runWith(world, acl));
+  });
+
+  test('opens with OPEN_ACL_UNSAFE below a folder that an operator has created with an ACL', async () => {
+    const world = await World.start();
+    await world.settled(world.operator.addAuth('digest', 'shop:secret'));
+    await world.settled(world.operator.ensurePath('/quorate/locks', { acl: CREATOR_ALL_ACL }));
+    expect(await world.failure(runWith(world, undefined))).toMatchObject({ code: 'CONFLICT' });
+    await world.settled(runWith(world, OPEN_ACL_UNSAFE));
   });
 
   test('goes on starting if an operator has closed its folders since its first start', async () => {

@@ -54,7 +54,8 @@ export async function refuseMissingAcl(client: Client, root: string, signal: Abo
   const found = await ifReadable(client.getACL(path, { signal }));
   if (found === undefined || found.stat.aversion !== 0 || rightsOfWorld(found.acl) === Permission.ALL) return;
   const fact = `${path} was created with an ACL, but this coordinator has no option acl, so its znodes would be open to every client`;
-  const step = 'Give it the acl of the service. If it only reads, or if no instance has that option, OPEN_ACL_UNSAFE will do';
+  const step =
+    'Give it the acl and the login of the service. With another login, both need an acl that lists both ids. Give OPEN_ACL_UNSAFE only if no instance has an acl';
   throw new RecipeError('CONFLICT', `${fact}. ${step}`);
 }
 

@@ -16,7 +16,7 @@ import { command, whole } from '../../harness/command-line.ts';
 import { goneBackSchedules, RUN_MS } from '../gone-back/scenarios.ts';
 import { playAgainstApache } from '../recipes/apache-run.ts';
 import { turn } from '../recipes/turn.ts';
-import { callersScenario, EVENTS } from './scenario.ts';
+import { callersOnApache, callersScenario, EVENTS } from './scenario.ts';
 
 /** The number of runs from which every kind of event is expected. */
 const RUNS_FOR_COVERAGE = 300;
@@ -50,7 +50,7 @@ await command(async () => {
     },
   });
   const [runs, first] = [whole('runs', values.runs, 1), whole('first', values.first, 0)];
-  if (values.apache) return playAgainstApache([callersScenario], first);
+  if (values.apache) return playAgainstApache([callersOnApache], first);
   if (!values['goes-back']) return runCampaign(first, runs);
   await underFaults(goneBackSchedules(1), { play: callersScenario.play, servers: 1, runMs: RUN_MS, runs, seed: first });
   console.log(`${runs} schedules: no call was applied twice, and each got its answer or an error`);

@@ -37,14 +37,19 @@ interface Call {
 
 export const callersScenario: Scenario = { name: 'callers', play: (stage) => new Play(stage).play() };
 
+/** On a standalone server of Apache, a replica that was away during two snapshots has to stop. */
+export const callersOnApache: Scenario = { name: 'callers', play: (stage) => new Play(stage, 'the log may have another history').play() };
+
 class Play {
   readonly #stage: Stage;
+  readonly #allowedFailure: string | undefined;
   readonly #calls: Call[] = [];
   /** The processes that have a replica, or have died with one. */
   readonly #holders = new Set<Actor>();
 
-  constructor(stage: Stage) {
+  constructor(stage: Stage, allowedFailure?: string) {
     this.#stage = stage;
+    this.#allowedFailure = allowedFailure;
   }
 
   async play(): Promise<void> {
@@ -151,10 +156,11 @@ class Play {
     return beganAtMs > (this.#stage.wentBackAtMs ?? -1);
   }
 
-  /** Only a store that has gone back may make a call fail. */
+  /** Only the allowed failure, or a store that has gone back, may make a call fail. */
   readonly #excuse = (error: unknown): void => {
     const isBug = !isMachineError(error) || (error.cause as Error | undefined)?.name === 'InvariantError';
-    if (isBug || this.#stage.wentBackAtMs === undefined) this.#stage.fail('NoError', String(error));
+    const isAllowed = this.#allowedFailure !== undefined && String(error).includes(this.#allowedFailure);
+    if (isBug || (!isAllowed && this.#stage.wentBackAtMs === undefined)) this.#stage.fail('NoError', String(error));
   };
 }
 

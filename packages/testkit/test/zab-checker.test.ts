@@ -396,6 +396,22 @@ describe('the checkers of Zab', () => {
         script.follows(1, 1);
       }
     });
+    it('a vote for a slow server takes an earlier vote back, unless that server abstains', () => {
+      const vote = { leader: 1, zxid: 0 as Zxid, peerEpoch: -1 };
+      const say = (state: 'OBSERVING' | 'LOOKING') =>
+        script.effect(1, { type: 'notify', to: 9, notification: { state, vote, electionEpoch: 2 } });
+      say('OBSERVING');
+      for (const abstains of [true, false]) {
+        expect(script.property).toBeUndefined();
+        script.looks(1);
+        if (abstains) say('LOOKING');
+        else script.says(1, 'LOOKING', 1, 2);
+        script.hears(1, 3, 'LOOKING', 3, 2);
+        script.hears(1, 2, 'LOOKING', 3, 2);
+        script.hears(1, 3, 'LOOKING', 1, 2);
+        script.follows(1, 3);
+      }
+    });
     it('a vote of another ensemble elects nobody', () => {
       script.looks(1);
       script.says(1, 'LOOKING', 1, 2, 'shop');

@@ -68,8 +68,9 @@ export class ElectionChecker {
     if (isForeign(election.said?.configs?.ensembleId ?? '', notification.configs?.ensembleId ?? '')) return;
     const { configs } = this.#reference.server(sid);
     if (!configs.some(({ voters }) => voters.includes(from))) return;
-    // A vote for this server does not count if this server has lost its store.
-    if (leader === sid && !this.#reference.votes(sid)) return;
+    // A server ignores a vote for itself if it has lost its store, or abstains for its slow disk.
+    const abstains = this.#slow.has(sid) && election.said?.vote.peerEpoch === -1;
+    if (leader === sid && (abstains || !this.#reference.votes(sid))) return;
     // A vote counts only if its candidate may lead in a configuration that this server knows.
     if (this.#reference.changes.length > 0 && !configs.some((config) => isEligible(config, leader))) return;
     if (this.#neverLead.get(sid)?.includes(leader) === true) return;

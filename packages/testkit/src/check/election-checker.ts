@@ -68,6 +68,7 @@ export class ElectionChecker {
     if (isForeign(election.said?.configs?.ensembleId ?? '', notification.configs?.ensembleId ?? '')) return;
     const { configs } = this.#reference.server(sid);
     if (!configs.some(({ voters }) => voters.includes(from))) return;
+    if (notification.state === 'LOOKING') election.decided.delete(from);
     // A server ignores a vote for itself if it has lost its store, or abstains for its slow disk.
     const abstains = this.#slow.has(sid) && election.said?.vote.peerEpoch === -1;
     if (leader === sid && (abstains || !this.#reference.votes(sid))) return;
@@ -76,8 +77,7 @@ export class ElectionChecker {
     if (this.#neverLead.get(sid)?.includes(leader) === true) return;
     const round = election.heard.get(notification.electionEpoch) ?? new Map<Sid, Notification>();
     election.heard.set(notification.electionEpoch, round.set(from, notification));
-    if (notification.state === 'LOOKING') election.decided.delete(from);
-    else election.decided.set(from, notification);
+    if (notification.state !== 'LOOKING') election.decided.set(from, notification);
   }
 
   onFollower(sid: Sid, channel: ChannelId, follower: Sid): void {

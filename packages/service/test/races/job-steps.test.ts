@@ -55,6 +55,24 @@ test('a job that replaces another waits for its run, even if the marker is gone'
   expect(() => coordinator.job('j', AT_NIGHT, () => {})).toThrow('scheduled already');
 });
 
+test.each([true, false])('the run of a dead instance is logged once, if the answer to that write is lost: %s', async (isLost) => {
+  const world = await World.start();
+  const dying = await world.join();
+  dying.coordinator.job('j', AT_SECOND_1, () => world.sleep(50_000));
+  await world.pass(1_100);
+  const warn = vi.fn();
+  const { wire, coordinator } = await joinByWire(world, { logger: { info() {}, warn, error() {} } });
+  coordinator.job('j', AT_SECOND_1, () => {});
+  await world.pass(100);
+  const held = wire.answers.holdFrom(/^setData \/quorate\/jobs\/j/);
+  const { children } = await world.settled(world.operator.getChildren('/quorate/jobs/j'));
+  await Promise.all([held, world.operator.delete(`/quorate/jobs/j/${children[0]}`)]);
+  if (isLost) wire.cut();
+  wire.answers.release();
+  await world.pass(5_000);
+  expect(warn.mock.calls.filter(([, line]) => line.includes('was interrupted'))).toHaveLength(1);
+});
+
 test('a request that comes while the job is read is not missed', async () => {
   const { world, wire, coordinator } = await start();
   const other = (await world.join()).coordinator.job('j');

@@ -5,7 +5,7 @@
 
 import type { Client } from '@quorate/client';
 import { bindContext } from '@quorate/ports/internal';
-import { assert } from '@quorate/protocol/internal';
+import { assert, isZooKeeperError } from '@quorate/protocol/internal';
 import { type JobRecord, RecipeError, type RunRecord, untilLeaseIsGood } from '@quorate/recipes/internal';
 import { quoted } from '../names.js';
 import type { StopCause } from '../runs/ends.js';
@@ -181,7 +181,11 @@ export class ScheduledJob extends SharedJob implements Job, Stepper {
   }
 
   async #write(client: Client, before: StoredJob, { record, notice }: Extract<Decision, { type: 'write' }>): Promise<void> {
-    const isWritten = await this.store.write(client, record, before);
+    const isWritten = await this.store.write(client, record, before).catch((error) => {
+      // The write may have been made, and then no instance would report this interruption.
+      if (notice?.type === 'orphaned' && isZooKeeperError(error, 'CONNECTION_LOSS')) this.#log(notice);
+      throw error;
+    });
     // A write that the servers refuse must not be repeated at once.
     this.#wake();
     if (!isWritten) return;

@@ -37,6 +37,8 @@ export class Shop {
   readonly #release: Release;
   readonly #work: Work;
   #worker: QueueWorker | undefined;
+  /** A copy of `closing.aborted`. A task that reads that signal itself counts as interrupted. */
+  #isClosing = false;
 
   private constructor(book: Book, host: Host, release: Release, coordinator: Coordinator, queue: Queue<Data>) {
     this.#book = book;
@@ -44,6 +46,7 @@ export class Shop {
     this.#release = release;
     this.coordinator = coordinator;
     this.queue = queue;
+    coordinator.closing.addEventListener('abort', () => (this.#isClosing = true));
     this.limiter = coordinator.limiter(LIMITER, release.limiterLimit);
     this.#work = new Work(book, host, release, {
       withLock: (work, signal) => coordinator.locks.request('stock', { signal }, work),
@@ -217,7 +220,7 @@ export class Shop {
     if (worker === undefined) return;
     this.#book.note(`${this.#host.name} stops its worker`);
     await worker.stop({ timeoutMs: this.#book.upTo(STEP) });
-    if (this.#worker === worker && !this.coordinator.closing.aborted) this.startWorker();
+    if (this.#worker === worker && !this.#isClosing) this.startWorker();
   }
 
   /** Makes a limited call. Some callers give up, and some do not wait at all. */

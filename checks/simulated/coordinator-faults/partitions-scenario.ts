@@ -22,6 +22,7 @@ class Shards {
   readonly #holders: ReadonlyMap<string, Holders>;
   /** The last run of each partition. */
   readonly #runs = new Map<string, { readonly actor: Actor; readonly signal: AbortSignal }>();
+  readonly #actors: Actor[] = [];
   #hasLeft = false;
 
   constructor(stage: Stage) {
@@ -37,6 +38,7 @@ class Shards {
   async #instance(actor: Actor): Promise<void> {
     const { name, random, finishSignal, pause } = actor;
     const { sessionTimeoutMs } = this.#stage;
+    this.#actors.push(actor);
     const error = ({ err }: { err?: unknown }, message: string): void => {
       if (err !== MINE) this.#stage.fail('NoErrors', `${actor.id}: ${message}: ${err}`);
     };
@@ -70,6 +72,9 @@ class Shards {
   #judgeOwner(partition: string, named: string | undefined): void {
     // An instance that was restarted this late has seen the others close.
     if (this.#hasLeft) return;
+    // An interruption can end a session at any request, also after the time of the other faults.
+    const calmFromMs = this.#stage.now() - RECOVERY * this.#stage.sessionTimeoutMs;
+    if (this.#actors.some(({ evictedAtMs = -Infinity }) => evictedAtMs > calmFromMs)) return;
     this.#stage.seen('the owners of partitions were looked at');
     const run = this.#runs.get(partition);
     if (run === undefined || run.signal.aborted || !run.actor.isRunning) this.#stage.fail('AllOwned', `${partition} has no owner`);

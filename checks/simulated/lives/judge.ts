@@ -152,6 +152,7 @@ class JobJudge extends JobLife {
     return timetable.times(fromMs, Math.min(toMs, this.ending.endMs) - PROMPT_MS).filter((ms) => {
       if (this.isTroubled(ms, ms + PROMPT_MS) || this.mayBePaused(ms, ms + PROMPT_MS) || this.mayWaitForRetry(ms)) return false;
       if (this.runs.some((run) => overlaps(run, ms - PROMPT_MS, ms + PROMPT_MS) && run.scheduledAtMs !== ms)) return false;
+      if (this.#seemsToRunAt(ms)) return false;
       const near = this.schedulings.filter((other) => overlaps(other, ms - RECOVERY_MS, ms + PROMPT_MS));
       // An instance that is killed between its claim and its run takes the time with it.
       if (near.some((other) => other.toMs >= ms && other.toMs <= ms + PROMPT_MS)) return false;
@@ -161,6 +162,13 @@ class JobJudge extends JobLife {
       if (near.some((other) => other.toMs >= ms - EXPIRY_MS && other.toMs < ms && holds(other))) return false;
       return near.every((other) => other.timetable.name === timetable.name) || this.#latestAt(ms) === scheduling;
     });
+  }
+
+  /** Returns true if a clock that was ahead has put the end of the last run just after a time. */
+  #seemsToRunAt(ms: number): boolean {
+    const endMs = this.runs.findLast(({ toMs }) => toMs < ms)?.toMs ?? Number.NaN;
+    const clocks = this.chronicle.wrongClocks.filter(({ fromMs, toMs }) => fromMs <= endMs && endMs <= toMs);
+    return clocks.some(({ skewMs }) => endMs + skewMs >= ms && endMs + skewMs <= ms + MINUTE_MS);
   }
 
   /** Returns the instance that has started last, if it is there and nothing has disturbed it. */

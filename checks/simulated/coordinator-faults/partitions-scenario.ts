@@ -3,6 +3,7 @@ import { oneIn, randomBelow } from '@quorate/ports/internal';
 import { isRecipeError } from '@quorate/recipes';
 import { openCoordinator, type PartitionRun, type Partitions } from '@quorate/service';
 import { type Actor, Holders, type Scenario, type Stage } from '@quorate/testkit';
+import { LateFaults } from '../../../packages/testkit/src/self-test/recipes/late-faults.ts';
 
 const SOUND = ['0', '1', '2', '3', '4'];
 const BROKEN = 'broken';
@@ -22,11 +23,12 @@ class Shards {
   readonly #holders: ReadonlyMap<string, Holders>;
   /** The last run of each partition. */
   readonly #runs = new Map<string, { readonly actor: Actor; readonly signal: AbortSignal }>();
-  readonly #actors: Actor[] = [];
+  readonly #lateFaults: LateFaults;
   #hasLeft = false;
 
   constructor(stage: Stage) {
     this.#stage = stage;
+    this.#lateFaults = new LateFaults(stage, RECOVERY * stage.sessionTimeoutMs);
     this.#holders = new Map([...SOUND, BROKEN, ADDED].map((partition) => [partition, new Holders(stage)]));
   }
 
@@ -38,7 +40,7 @@ class Shards {
   async #instance(actor: Actor): Promise<void> {
     const { name, random, finishSignal, pause } = actor;
     const { sessionTimeoutMs } = this.#stage;
-    this.#actors.push(actor);
+    this.#lateFaults.watch(actor);
     const error = ({ err }: { err?: unknown }, message: string): void => {
       if (err !== MINE) this.#stage.fail('NoErrors', `${actor.id}: ${message}: ${err}`);
     };
@@ -56,7 +58,8 @@ class Shards {
       orders = join();
     }
     await pause(RECOVERY * sessionTimeoutMs);
-    for (const partition of partitions) if (partition !== BROKEN) this.#judgeOwner(partition, await orders.ownerOf(partition));
+    for (const partition of partitions)
+      if (partition !== BROKEN) this.#judgeOwner(partition, await this.#ownerWhenCalm(actor, orders, partition));
     await pause(sessionTimeoutMs);
     this.#hasLeft = true;
     await coordinator.close();
@@ -69,12 +72,18 @@ class Shards {
     if (partition === BROKEN) throw MINE;
   }
 
+  /** Asks again if the question itself has met the interruption. */
+  async #ownerWhenCalm(actor: Actor, orders: Partitions<string>, partition: string): Promise<string | undefined> {
+    for (;;) {
+      await this.#lateFaults.untilHealed(actor);
+      const owner = await orders.ownerOf(partition);
+      if (this.#lateFaults.restMs === 0) return owner;
+    }
+  }
+
   #judgeOwner(partition: string, named: string | undefined): void {
     // An instance that was restarted this late has seen the others close.
     if (this.#hasLeft) return;
-    // An interruption can end a session at any request, also after the time of the other faults.
-    const calmFromMs = this.#stage.now() - RECOVERY * this.#stage.sessionTimeoutMs;
-    if (this.#actors.some(({ evictedAtMs = -Infinity }) => evictedAtMs > calmFromMs)) return;
     this.#stage.seen('the owners of partitions were looked at');
     const run = this.#runs.get(partition);
     if (run === undefined || run.signal.aborted || !run.actor.isRunning) this.#stage.fail('AllOwned', `${partition} has no owner`);

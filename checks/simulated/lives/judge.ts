@@ -152,7 +152,7 @@ class JobJudge extends JobLife {
     return timetable.times(fromMs, Math.min(toMs, this.ending.endMs) - PROMPT_MS).filter((ms) => {
       if (this.isTroubled(ms, ms + PROMPT_MS) || this.mayBePaused(ms, ms + PROMPT_MS) || this.mayWaitForRetry(ms)) return false;
       if (this.runs.some((run) => overlaps(run, ms - PROMPT_MS, ms + PROMPT_MS) && run.scheduledAtMs !== ms)) return false;
-      if (this.#seemsToRunAt(ms)) return false;
+      if (this.job.catchUp === false && this.#seemsToRunAt(ms)) return false;
       const near = this.schedulings.filter((other) => overlaps(other, ms - RECOVERY_MS, ms + PROMPT_MS));
       // An instance that is killed between its claim and its run takes the time with it.
       if (near.some((other) => other.toMs >= ms && other.toMs <= ms + PROMPT_MS)) return false;

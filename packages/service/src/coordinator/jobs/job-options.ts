@@ -33,8 +33,8 @@ import type { NamedRules } from './job-planner.js';
  * - Any time, if a clock goes far wrong while the job is still ahead.
  * - The last scheduled time, if the last run was one by `runNow`.
  *
- * A time is skipped if a clock that was ahead has put the end of the last run into the minute after
- * that time.
+ * With `catchUp: false`, a time is skipped if a clock that was ahead has put the end of the last
+ * run into the minute after that time.
  *
  * If clocks are corrected one by one, the job and its requested runs may wait for its next time, or
  * for a restart of one instance. An instance whose clock alone is behind repeats no scheduled time,

@@ -4,6 +4,7 @@ import { type OwnedPartition, Partitioner } from '@quorate/recipes/internal';
 import { Holders } from '../../scenario/holders.js';
 import type { Actor, Scenario, Stage } from '../../scenario/scenario.js';
 import { between, chance, millis } from '../../world/random-streams.js';
+import { LateFaults } from './late-faults.js';
 import { QUIET, runUntil } from './partitioner-scenario.js';
 
 const SOUND = ['p0', 'p1', 'p2', 'p3', 'p4', 'p5'];
@@ -36,16 +37,19 @@ class Group {
   readonly #holders: ReadonlyMap<string, Holders>;
   /** The newest member of each program. */
   readonly #members = new Map<string, Member>();
+  readonly #lateFaults: LateFaults;
   #hasLeft = false;
 
   constructor(stage: Stage) {
     this.#stage = stage;
+    this.#lateFaults = new LateFaults(stage, 3 * stage.sessionTimeoutMs);
     this.#holders = new Map([...SOUND, BROKEN].map((partition) => [partition, new Holders(stage)]));
   }
 
   async participate(actor: Actor): Promise<void> {
     const { name, random, finishSignal, pause } = actor;
     const { sessionTimeoutMs } = this.#stage;
+    this.#lateFaults.watch(actor);
     while (!finishSignal.aborted) {
       await runUntil(this.#newMember(actor).partitioner, pause(millis(random, 0, sessionTimeoutMs * 2), finishSignal));
       if (chance(random, 300)) await pause(millis(random, 0, sessionTimeoutMs), finishSignal);
@@ -54,6 +58,7 @@ class Group {
     const last = this.#newMember(actor);
     const ending = async (): Promise<void> => {
       await pause(sessionTimeoutMs * 3);
+      await this.#lateFaults.untilHealed(actor);
       if (name === 'a' && !this.#hasLeft) await this.#judgeOwners(last);
       await pause(sessionTimeoutMs);
       this.#hasLeft = true;

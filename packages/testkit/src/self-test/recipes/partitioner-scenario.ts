@@ -3,9 +3,13 @@ import { isRecipeError, type OwnedPartition, Partitioner } from '@quorate/recipe
 import { Holders } from '../../scenario/holders.js';
 import type { Actor, Scenario, SpawnOptions, Stage } from '../../scenario/scenario.js';
 import { between, chance, millis } from '../../world/random-streams.js';
+import { LateFaults } from './late-faults.js';
 
 const PATH = '/orders';
 const PARTITIONS = ['p0', 'p1', 'p2', 'p3', 'p4', 'p5', 'p6'];
+
+/** The time after a fault in which each member must have its share, in session timeouts. */
+const RECOVERY = 2.5;
 
 /** The options of a process that keeps its warnings of different lists to itself. */
 export const QUIET: SpawnOptions = { client: { logger: { info() {}, warn() {}, error() {} } } };
@@ -19,14 +23,16 @@ export const partitionerScenario: Scenario = {
   name: 'partitioner',
   async play(stage) {
     const ownership = new Ownership(stage);
+    const lateFaults = new LateFaults(stage, RECOVERY * stage.sessionTimeoutMs);
     const names = ['a', 'b', 'c'].slice(0, between(stage.random, 2, 3));
-    await Promise.all(names.map((name) => stage.spawn(name, (actor) => participate(stage, actor, ownership), QUIET)));
+    await Promise.all(names.map((name) => stage.spawn(name, (actor) => participate(stage, actor, ownership, lateFaults), QUIET)));
     ownership.judge();
   },
 };
 
-async function participate(stage: Stage, actor: Actor, ownership: Ownership): Promise<void> {
+async function participate(stage: Stage, actor: Actor, ownership: Ownership, lateFaults: LateFaults): Promise<void> {
   const { name, random, finishSignal, pause } = actor;
+  lateFaults.watch(actor);
   while (!finishSignal.aborted) {
     const partitions = PARTITIONS.filter(() => chance(random, 800));
     await runUntil(ownership.partitioner(actor, partitions), pause(millis(random, 0, stage.sessionTimeoutMs * 2), finishSignal));
@@ -35,7 +41,8 @@ async function participate(stage: Stage, actor: Actor, ownership: Ownership): Pr
   // All members take part once more. That is long enough for the sessions of processes that have
   // died to end, and for every member to see all others.
   const ending = async (): Promise<void> => {
-    await pause(stage.sessionTimeoutMs * 2.5);
+    await pause(stage.sessionTimeoutMs * RECOVERY);
+    await lateFaults.untilHealed(actor);
     if (name === 'a' && !isFinal(actor.client.state)) ownership.judgeShares();
     await pause(stage.sessionTimeoutMs);
     ownership.leave();

@@ -101,8 +101,9 @@ function environment(path: string): readonly string[] {
   return [
     ...ours.flatMap((name) => ['-u', name]),
     `PATH=${[path, ...others].join(delimiter)}`,
-    // Yarn would answer from its cache with an older tarball of the same name.
-    `YARN_CACHE_FOLDER=${join(WORK, 'yarn-cache')}`,
+    // Yarn would answer from its cache with an older tarball of the same name. Two processes of
+    // Yarn 1 that share a cache can damage it.
+    `YARN_CACHE_FOLDER=${path}-yarn-cache`,
   ];
 }
 

@@ -6,7 +6,8 @@
  * A follower must store the history before it raises its epoch, or it could win an election without
  * that history. After DIFF or TRUNC, 3.8.0 raises the epoch first (ZOOKEEPER-4643, 4646). After
  * SNAP, both 3.8.0 and 3.9.4 apply each committed txn, flush a snapshot of the result, and only
- * then raise the epoch. So txns follow only a snapshot, each with a COMMIT.
+ * then raise the epoch. Without a COMMIT, both log a txn only after they have raised it. So txns
+ * follow only a snapshot, each with a COMMIT.
  *
  * A quorum may still lack these txns. No client sees them, because UPTODATE is never sent
  * (docs/decisions/servers.md#passing-history).

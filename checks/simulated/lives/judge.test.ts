@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { HOUR_MS, MINUTE_MS } from '../../harness/cron-oracle.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../harness/cron-oracle.ts';
 import { Chronicle, iso, type JobKind, type Run, type Trouble, type WrongClock } from './chronicle.ts';
 import { judge } from './judge.ts';
 import { once } from './timetables.ts';
@@ -46,4 +46,23 @@ test.each<[string, Events]>([
   ['a clock that goes back', { wrongClocks: [{ ...after, skewMs: -MINUTE_MS, includesServer: false }] }],
 ])('an abort beside %s is a death', (_, events) => {
   expect(() => judgeAttempts(['aborted', 'killed', 'killed', 'returned'], events)).toThrow(/repeats .* attempt 3/);
+});
+
+/** Judges a life whose only time runs once, and again when clocks that were behind are right. */
+function judgeRepetition(firstMs: number, skewMs: number): void {
+  const chronicle = new Chronicle(() => 0);
+  const rightAtMs = 3 * HOUR_MS;
+  chronicle.schedulings.push({ job, timetable: once(HOUR_MS), fromMs: 0, toMs: Infinity });
+  chronicle.wrongClocks.push({ fromMs: 2 * HOUR_MS, toMs: rightAtMs, skewMs, includesServer: true });
+  for (const fromMs of [firstMs, rightAtMs]) {
+    const times = { scheduledAtMs: HOUR_MS, claimedMs: fromMs, fromMs, toMs: fromMs, skewMs: 0 };
+    chronicle.runs.push({ job, attempt: 1, isRequested: false, end: 'returned', ...times });
+  }
+  judge(chronicle, { endMs: 5 * HOUR_MS, records: new Map(), histories: new Map(), counters: {} });
+}
+
+test('a time that clocks far behind have repeated is punctual if its first run was', () => {
+  expect(() => judgeRepetition(HOUR_MS, -DAY_MS)).not.toThrow();
+  expect(() => judgeRepetition(HOUR_MS + MINUTE_MS, -DAY_MS)).toThrow(/has not run at/);
+  expect(() => judgeRepetition(HOUR_MS, -HOUR_MS)).toThrow(/runs twice/);
 });

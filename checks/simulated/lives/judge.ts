@@ -38,13 +38,18 @@ class JobJudge extends JobLife {
     judgeOptions(this);
     const owed = new Set(this.schedulings.flatMap((scheduling) => this.#owedBy(scheduling)));
     for (const ms of owed) {
-      const isPrompt = (seen.get(`${ms} 1`)?.fromMs ?? Infinity) <= ms + PROMPT_MS;
+      const isPrompt = (seen.get(`${ms} 1`)?.fromMs ?? Infinity) <= ms + PROMPT_MS || this.#hasBegunAt(ms);
       // An instance whose clock was ahead may have claimed the time, and ended before its run.
       const isLost = (): boolean =>
         this.chronicle.wrongClocks.length > 0 && this.#linesOf(ms).some(({ message }) => message.includes('has died'));
       this.check(isPrompt || isLost(), 'Due', `has not run at ${iso(ms)}`);
     }
     return owed.size;
+  }
+
+  /** Returns true if a time has had a punctual run, even if a wrong clock has repeated it since. */
+  #hasBegunAt(ms: number): boolean {
+    return this.runs.some((run) => run.scheduledAtMs === ms && run.attempt === 1 && run.fromMs >= ms && run.fromMs <= ms + PROMPT_MS);
   }
 
   /** Returns true for a time that was done when a clock went far off, while the job was ahead. */

@@ -31,3 +31,16 @@ test('a run with extra ticks still fails if it never elects a leader', () => {
   trial.run();
   expect(trial.verdict.violation).toMatchObject({ property: 'Availability', message: expect.stringContaining('the bound is 615.3') });
 });
+
+// A known issue. Server 4 has the newest history, but cannot pass it on. Server 3 wins next, and
+// steps down when it meets that history. Meanwhile servers 1 and 2 dial those two in vain.
+test('two half connected voters win in turn beyond the bound, unless one is stopped', () => {
+  const outageTicks = (stopped?: number): number => {
+    const trial = new Trial(graphOf(5, '1-3 1-4 2-3 2-4 3-4 4-5'), 'mixed', 545_932_692_598, 1);
+    if (stopped !== undefined) trial.clock.setTimer(20 * trial.knobs.tickTimeMs, () => trial.ensemble.crash(stopped));
+    trial.run();
+    return trial.outageTicks;
+  };
+  expect(outageTicks()).toBeGreaterThan(3 * boundOf(5));
+  expect(Math.max(outageTicks(3), outageTicks(4))).toBeLessThan(boundOf(5));
+});

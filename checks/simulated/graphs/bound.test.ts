@@ -35,12 +35,16 @@ test('a run with extra ticks still fails if it never elects a leader', () => {
 // A known issue. Server 4 has the newest history, but cannot pass it on. Server 3 wins next, and
 // steps down when it meets that history. Meanwhile servers 1 and 2 dial those two in vain.
 test('two half connected voters win in turn beyond the bound, unless one is stopped', () => {
-  const outageTicks = (stopped?: number): number => {
+  /** Runs the trial, and does something after 20 ticks. */
+  const run = (act: (ensemble: Trial['ensemble']) => void): Trial => {
     const trial = new Trial(graphOf(5, '1-3 1-4 2-3 2-4 3-4 4-5'), 'mixed', 545_932_692_598, 1);
-    if (stopped !== undefined) trial.clock.setTimer(20 * trial.knobs.tickTimeMs, () => trial.ensemble.crash(stopped));
+    trial.clock.setTimer(20 * trial.knobs.tickTimeMs, () => act(trial.ensemble));
     trial.run();
-    return trial.outageTicks;
+    return trial;
   };
-  expect(outageTicks()).toBeGreaterThan(3 * boundOf(5));
-  expect(Math.max(outageTicks(3), outageTicks(4))).toBeLessThan(boundOf(5));
+  let winners: readonly number[] | undefined;
+  const { verdict } = run((ensemble) => (winners = ensemble.server(5)?.replica.noLeaderReasons?.failedElections?.elected));
+  expect(winners).toEqual([3, 4]);
+  expect(verdict.violation).toMatchObject({ property: 'Availability', message: expect.stringContaining('the bound is 31.3') });
+  for (const sid of [3, 4]) expect(run((ensemble) => ensemble.crash(sid)).verdict.violation).toBeUndefined();
 });

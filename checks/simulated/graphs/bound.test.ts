@@ -46,5 +46,9 @@ test('two half connected voters win in turn beyond the bound, unless one is stop
   const { verdict } = run((ensemble) => (winners = ensemble.server(5)?.replica.noLeaderReasons?.failedElections?.elected));
   expect(winners).toEqual([3, 4]);
   expect(verdict.violation).toMatchObject({ property: 'Availability', message: expect.stringContaining('the bound is 31.3') });
-  for (const sid of [3, 4]) expect(run((ensemble) => ensemble.crash(sid)).verdict.violation).toBeUndefined();
+  for (const sid of [3, 4]) {
+    const stopped = run((ensemble) => ensemble.crash(sid));
+    expect(stopped.verdict.violation).toBeUndefined();
+    expect(stopped.outageTicks).toBeLessThan(boundOf(5));
+  }
 });

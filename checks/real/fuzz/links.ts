@@ -43,6 +43,7 @@ class Socket extends Duplex {
 
 const share = {
   flushes: new FlushScheduler(),
+  largeFlushes: new FlushScheduler(),
   events: new EventFrames(),
   memory: new LinkMemory(MEMORY_BYTES),
   turns: new ReadTurns(),

@@ -8,6 +8,7 @@ import type { LinkShare } from '../../src/server/clients/stream-link.js';
 export function linkShare(linksBytesMax: number): LinkShare {
   return {
     flushes: new FlushScheduler(),
+    largeFlushes: new FlushScheduler(),
     counts: noCounts(),
     log: { warn() {} },
     events: new EventFrames(),

@@ -204,7 +204,14 @@ export function newLinks(
   listener: ListenerShare,
 ): (stream: Duplex, origin: LinkOrigin) => void {
   const { handshakeTimeoutMs = HANDSHAKE_TIMEOUT_MS, outboxBytesMax = OUTBOX_BYTES_MAX, words = () => undefined } = options;
-  const share = { flushes: new FlushScheduler(), events: new EventFrames(), wordTurns: new ReadTurns(), answerWord: words, ...listener };
+  const share = {
+    flushes: new FlushScheduler(),
+    largeFlushes: new FlushScheduler(),
+    events: new EventFrames(),
+    wordTurns: new ReadTurns(),
+    answerWord: words,
+    ...listener,
+  };
   const accept = (link: ClientLink): LinkPort => acceptor.accept(link);
   return (stream, origin) => void new StreamLink(stream, accept, { handshakeTimeoutMs, outboxBytesMax }, share, origin);
 }

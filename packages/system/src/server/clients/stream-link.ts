@@ -63,6 +63,8 @@ export interface LinkLimits {
 /** The state shared by the links of one listener. */
 export interface LinkShare {
   readonly flushes: FlushScheduler;
+  /** A separate queue for large writes to sockets, so that they delay no small reply. */
+  readonly largeFlushes: FlushScheduler;
   readonly events: EventFrames;
   readonly memory: LinkMemory;
   readonly counts: ListenerCounts;
@@ -129,11 +131,10 @@ export class StreamLink implements ClientLink {
     this.#accept = accept;
     this.#outboxBytesMax = limits.outboxBytesMax;
     this.#share = share;
-    const { schedule } = share.flushes;
     this.#writer = new FrameWriter(socket, {
       onWritten: () => this.#onWritten(),
       onUnread: () => this.#reportMemory(),
-      schedule,
+      schedule: () => share.flushes.schedule(this.#flush),
       gathers: socket instanceof Socket,
     });
     this.address = address;
@@ -209,6 +210,12 @@ export class StreamLink implements ClientLink {
   get #paused(): boolean {
     return this.#pausedByServer || this.#pausedByOutbox || this.#pausedByTurn;
   }
+
+  /** Writes the buffered replies, or leaves them to the other queue if they are large. */
+  readonly #flush = (): void => {
+    if (this.#writer.waitingBytes > ANSWER_BYTES_PER_TURN) this.#share.largeFlushes.schedule(this.#writer.flush);
+    else this.#writer.flush();
+  };
 
   /**
    * Sends the handshake reply. Also shortens the read timeout, so that a disconnected slow reader

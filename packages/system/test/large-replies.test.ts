@@ -2,7 +2,7 @@
 import { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { ErrorCode, NO_ZXID, OpCode } from '@quorate/protocol/internal';
+import { ErrorCode, type EventMessage, EventType, KeeperState, NO_ZXID, OpCode, Xid } from '@quorate/protocol/internal';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { FLUSH_MS_MAX } from '../src/server/clients/flush-scheduler.js';
 import { ANSWER_BYTES_PER_TURN, HANDSHAKE_TIMEOUT_MS, LINKS_BYTES_MAX, OUTBOX_BYTES_MAX } from '../src/server/clients/limits.js';
@@ -56,18 +56,38 @@ function openLinks(count: number) {
   return { links, writes, reply, replyToCrowd, untilWritten };
 }
 
+function eventOf(length: number): EventMessage {
+  return { kind: 'event', type: EventType.nodeDataChanged, state: KeeperState.syncConnected, path: '/'.repeat(length), zxid: NO_ZXID };
+}
+
 function xidsOf(bytes: Buffer): number[] {
   const xids: number[] = [];
   for (let at = 0; at < bytes.length; at += 4 + bytes.readInt32BE(at)) xids.push(bytes.readInt32BE(at + 4));
   return xids;
 }
 
-test('a small reply does not wait for the large ones of other clients', async () => {
-  const { writes, reply, replyToCrowd, untilWritten } = openLinks(CROWD + 1);
+test('a small reply does not wait for the large ones of other clients, even if they have had events', async () => {
+  const { links, writes, reply, replyToCrowd, untilWritten } = openLinks(CROWD + 1);
+  for (const link of links) link.send(eventOf(SMALL));
+  await untilWritten(CROWD + 1);
+  writes.length = 0;
   await replyToCrowd(LARGE);
   reply(CROWD, SMALL);
   await untilWritten(CROWD + 1);
   expect(writes.findIndex(({ client }) => client === CROWD)).toBeLessThan(CROWD / 3);
+});
+
+test.for([
+  ['are large', 0, LARGE],
+  ['follow large replies', LARGE, SMALL],
+] as const)('a writer cannot outrun the events of its watchers, if these %s', async ([, replyLength, eventLength]) => {
+  const { links, writes, reply, replyToCrowd } = openLinks(CROWD + 1);
+  if (replyLength > 0) await replyToCrowd(replyLength);
+  for (const link of links.slice(0, CROWD)) link.send(eventOf(eventLength));
+  reply(CROWD, SMALL);
+  for (let turn = 0; turn < CROWD; turn++) await nextTurn();
+  expect(writes.filter(({ bytes }) => xidsOf(bytes).includes(Xid.notification))).toHaveLength(CROWD);
+  expect(writes.at(-1)?.client).toBe(CROWD);
 });
 
 test('a large reply is written although small ones never cease', async () => {

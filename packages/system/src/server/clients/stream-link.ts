@@ -12,6 +12,7 @@ import {
   borrowing,
   type ConnectResponse,
   decodeConnectRequest,
+  type EventMessage,
   encodeConnectResponse,
   FRAME_BYTES_MAX,
   FrameSplitter,
@@ -63,7 +64,7 @@ export interface LinkLimits {
 /** The state shared by the links of one listener. */
 export interface LinkShare {
   readonly flushes: FlushScheduler;
-  /** A separate queue for large writes to sockets, so that they delay no small reply. */
+  /** A separate queue for large replies, so that they delay no small one. */
   readonly largeFlushes: FlushScheduler;
   readonly events: EventFrames;
   readonly memory: LinkMemory;
@@ -113,6 +114,10 @@ export class StreamLink implements ClientLink {
   #waitingFrame: JuteReader | undefined;
   /** The function that lets the server answer the reads that it has buffered. */
   #retry: (() => void) | undefined;
+  /** True if the next flush has watch events. */
+  #hasEvents = false;
+  /** True if the latest flush was left to the queue of large replies. */
+  #isFlushDeferred = false;
   #pausedByServer = false;
   #pausedByOutbox = false;
   /** True if this client has used up its share of the turn. */
@@ -134,7 +139,7 @@ export class StreamLink implements ClientLink {
     this.#writer = new FrameWriter(socket, {
       onWritten: () => this.#onWritten(),
       onUnread: () => this.#reportMemory(),
-      schedule: () => share.flushes.schedule(this.#flush),
+      schedule: this.#scheduleFlush,
       gathers: socket instanceof Socket,
     });
     this.address = address;
@@ -162,7 +167,7 @@ export class StreamLink implements ClientLink {
   send(message: ServerMessage): void {
     if (this.#ended) return;
     if (message.kind === 'connected') this.#sendConnected(message);
-    else if (message.kind === 'event') this.#writer.writeShared(this.#share.events.of(message));
+    else if (message.kind === 'event') this.#sendEvent(message);
     else writeServerMessage(this.#writer.frames, message);
     const { waitingBytes } = this.#writer;
     if (waitingBytes > this.#outboxBytesMax) this.destroy();
@@ -211,9 +216,26 @@ export class StreamLink implements ClientLink {
     return this.#pausedByServer || this.#pausedByOutbox || this.#pausedByTurn;
   }
 
-  /** Writes the buffered replies, or leaves them to the other queue if they are large. */
+  /**
+   * Events never wait among large replies. The reply to a write would overtake its events there,
+   * and the writer could cause new ones more quickly than they are sent.
+   */
+  #sendEvent(message: EventMessage): void {
+    this.#hasEvents = true;
+    this.#writer.writeShared(this.#share.events.of(message));
+    if (this.#isFlushDeferred) this.#scheduleFlush();
+  }
+
+  readonly #scheduleFlush = (): void => {
+    this.#isFlushDeferred = false;
+    this.#share.flushes.schedule(this.#flush);
+  };
+
+  /** Writes the buffered bytes, or leaves large replies to their own queue. */
   readonly #flush = (): void => {
-    if (this.#writer.waitingBytes > ANSWER_BYTES_PER_TURN) this.#share.largeFlushes.schedule(this.#writer.flush);
+    this.#isFlushDeferred = !this.#hasEvents && this.#writer.waitingBytes > ANSWER_BYTES_PER_TURN;
+    this.#hasEvents = false;
+    if (this.#isFlushDeferred) this.#share.largeFlushes.schedule(this.#writer.flush);
     else this.#writer.flush();
   };
 

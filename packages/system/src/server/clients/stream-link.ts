@@ -64,7 +64,7 @@ export interface LinkLimits {
 /** The state shared by the links of one listener. */
 export interface LinkShare {
   readonly flushes: FlushScheduler;
-  /** A separate queue for large replies, so that they delay no small one. */
+  /** A separate queue for large replies, so that small ones need not wait for all of them. */
   readonly largeFlushes: FlushScheduler;
   readonly events: EventFrames;
   readonly memory: LinkMemory;

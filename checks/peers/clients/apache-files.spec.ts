@@ -18,6 +18,12 @@ afterAll(() => rm(root, { recursive: true }));
 
 /** Takes snapshots so often that they overlap with txns. */
 const OFTEN = ['-Dzookeeper.snapCount=20'];
+/**
+ * Apache notes a digest after it has applied a txn (`DataTree.processTxn`). So a snapshot can have
+ * a part of the txn after its digest. Then that digest differs, and so does the log's for the same
+ * zxid. The import itself requires the last digest to agree.
+ */
+const FUZZY_DIGESTS_MAX = 2;
 const SESSION_TIMEOUT_MS = 40_000;
 
 async function folder(name: string): Promise<string> {
@@ -42,7 +48,7 @@ test('Apache serves the same tree after an import and an export', {
 
   const imported = await importApache({ directory: theirs, dataDir: store, ensembleId: 'test' });
   expect(imported.digests.compared).toBeGreaterThan(0);
-  expect(imported.digests.agreed).toBe(imported.digests.compared);
+  expect(imported.digests.compared - imported.digests.agreed).toBeLessThanOrEqual(FUZZY_DIGESTS_MAX);
   const exported = await exportApache({ dataDir: store, directory: written });
   expect(exported).toMatchObject({ lastZxid: imported.lastZxid, znodes: imported.znodes, sessions: imported.sessions });
 
@@ -59,7 +65,7 @@ test('Apache serves the same tree after an import and an export', {
   expect(snapshots.length).toBeGreaterThan(1);
   const back = await importApache({ directory: written, dataDir: await folder('back'), ensembleId: 'test' });
   expect(back.znodes).toBe(imported.znodes + 40);
-  expect(back.digests.agreed).toBe(back.digests.compared);
+  expect(back.digests.compared - back.digests.agreed).toBeLessThanOrEqual(FUZZY_DIGESTS_MAX);
   // The kill may have interrupted a snapshot, which Apache writes in a thread of its own.
   expect(back.spared.length).toBeLessThanOrEqual(1);
   for (const { file } of back.spared) await rm(file);

@@ -185,11 +185,18 @@ class Life {
       await world.settle(Promise.race([drained, ended]));
       if (this.#started > 100) world.fail('Progress', 'a task goes on killing instances');
     }
-    for (const { host, shop, role } of this.#instances) if (role === 'caller') await world.settle(drain(book, host, shop as Shop));
+    for (const caller of this.#all('caller')) await this.#drainCaller(caller);
     for (const instance of [...this.#instances]) await this.#close(instance);
     this.#release = { ...this.#release, number: this.#newestRelease };
     const { host, process, shop } = await this.#start('worker');
     await world.settle(this.#connect(process).then((client) => conclude(book, host, shop as Shop, client)));
+  }
+
+  /** Replaces dead workers meanwhile: a caller that was blocked may add a poison task only now. */
+  async #drainCaller({ host, shop }: Instance): Promise<void> {
+    await this.#fill();
+    const drained = drain(this.#book, host, shop as Shop).then(() => true);
+    while (!(await this.#world.settle(Promise.race([drained, ...this.#all('worker').map(({ ended }) => ended)])))) await this.#fill();
   }
 
   async #serve(acts: number): Promise<void> {

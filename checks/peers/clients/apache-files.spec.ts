@@ -20,7 +20,7 @@ afterAll(() => rm(root, { recursive: true }));
 const OFTEN = ['-Dzookeeper.snapCount=20'];
 /**
  * Apache notes a digest after it has applied a txn (`DataTree.processTxn`). So a snapshot can have
- * a part of the txn after its digest. Then that digest differs, and so does the log's for the same
+ * a part of the txn after its digest. Then that digest differs, and so may the log's for the same
  * zxid. The import itself requires the last digest to agree.
  */
 const FUZZY_DIGESTS_MAX = 2;

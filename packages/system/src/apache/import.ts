@@ -10,7 +10,7 @@ import type { Storage } from '@quorate/server';
 import { saveFormerVoters } from '../store/former-voters.js';
 import { isLockName } from '../store/lock/lock-names.js';
 import { completed, founderMark, recovered, withStore } from '../store/store-calls.js';
-import { forgetMembers, membersIn } from '../store/stored-database.js';
+import { closeEndedSessions, forgetMembers, membersIn } from '../store/stored-database.js';
 import type { OnProgress } from '../store/work-progress.js';
 import { type ApacheDirectory, type ApacheDirectoryOptions, readApacheDirectory } from './directory.js';
 import { recordImport } from './import-record.js';
@@ -35,7 +35,8 @@ export interface Imported extends Omit<ApacheDirectory, 'database'> {
 
 /**
  * Creates the store of a voter of a new ensemble from an Apache ZooKeeper data directory. Copies
- * the tree, the sessions, the last zxid and the epochs, and does not change Apache's files.
+ * the tree, the sessions, the last zxid and the epochs, and does not change Apache's files. It
+ * leaves out ephemerals whose session has ended, which Apache would delete at its start.
  *
  * The mark is written last, so an interrupted import belongs to no ensemble. Empty its directory
  * before you retry.
@@ -98,6 +99,7 @@ async function writeStore(source: ApacheDirectory, options: ImportOptions): Prom
   const { lastZxid } = database;
   const voters = membersIn(database)?.voters ?? [];
   forgetMembers(database);
+  closeEndedSessions(database);
   const pieces = reported(database.snapshot(), onProgress);
   let skipped: Notice | undefined;
   const onNotice = (notice: Notice): void => {

@@ -7,6 +7,8 @@ import {
   isApacheTxn,
   OpCode,
   parseConfig,
+  type Txn,
+  type TxnHeader,
   type Zxid,
 } from '@quorate/protocol/internal';
 import { Database, type StoredImage } from '@quorate/server/internal';
@@ -64,15 +66,29 @@ export function membersIn({ tree }: Database): EnsembleConfig | undefined {
  * ensemble would otherwise go back to the old one. Returns true if anything has changed.
  */
 export function forgetMembers(database: Database): boolean {
-  const { tree, lastZxid, config } = database;
+  const { tree, config } = database;
   database.config = undefined;
   const node = tree.find(CONFIG_PATH);
   if (node === undefined || tree.dataLength(node) === 0) return config !== undefined;
-  // Reuse the last zxid, because this must not add a txn to the history.
-  tree.lastZxid = (lastZxid - 1) as Zxid;
-  const header = { clientId: 0n, cxid: 0, zxid: lastZxid, time: tree.stat(node).mtime, type: OpCode.setData } as const;
   const txn = { type: OpCode.setData, path: CONFIG_PATH, data: new Uint8Array(0), version: tree.version(node) } as const;
-  // `true` applies the txn as a replay, by Apache's rules.
-  database.apply(header, txn, () => {}, true);
+  amend(database, { clientId: 0n, time: tree.stat(node).mtime }, txn);
   return true;
+}
+
+/**
+ * Deletes the ephemerals whose session has ended, as Apache does when it begins to lead
+ * (`ZooKeeperServer.loadData`). Its files can have such znodes, and nothing else would delete them.
+ */
+export function closeEndedSessions(database: Database): void {
+  const ended = new Set<bigint>();
+  for (const [owner] of database.tree.ephemerals()) if (!database.sessions.has(owner)) ended.add(owner);
+  for (const clientId of ended) amend(database, { clientId, time: 0 }, { type: OpCode.closeSession, paths: null });
+}
+
+/** Applies a txn under the last zxid, so that the history gets no new txn. */
+function amend(database: Database, { clientId, time }: Pick<TxnHeader, 'clientId' | 'time'>, txn: Txn): void {
+  const { tree, lastZxid } = database;
+  tree.lastZxid = (lastZxid - 1) as Zxid;
+  // `true` applies the txn as a replay, by Apache's rules.
+  database.apply({ clientId, cxid: 0, zxid: lastZxid, time, type: txn.type }, txn, () => {}, true);
 }

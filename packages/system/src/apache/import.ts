@@ -36,7 +36,7 @@ export interface Imported extends Omit<ApacheDirectory, 'database'> {
 /**
  * Creates the store of a voter of a new ensemble from an Apache ZooKeeper data directory. Copies
  * the tree, the sessions, the last zxid and the epochs, and does not change Apache's files. It
- * leaves out ephemerals whose session has ended, which Apache would delete at its start.
+ * leaves out ephemerals whose session has ended, as Apache does, unless its id is negative.
  *
  * The mark is written last, so an interrupted import belongs to no ensemble. Empty its directory
  * before you retry.

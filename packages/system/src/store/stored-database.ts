@@ -78,10 +78,11 @@ export function forgetMembers(database: Database): boolean {
 /**
  * Deletes the ephemerals whose session has ended, as Apache does when it begins to lead
  * (`ZooKeeperServer.loadData`). Its files can have such znodes, and nothing else would delete them.
+ * A znode with a negative owner stays, because ZooKeeper 3.5.3 has encoded TTLs that way.
  */
 export function closeEndedSessions(database: Database): void {
   const ended = new Set<bigint>();
-  for (const [owner] of database.tree.ephemerals()) if (!database.sessions.has(owner)) ended.add(owner);
+  for (const [owner] of database.tree.ephemerals()) if (owner > 0n && !database.sessions.has(owner)) ended.add(owner);
   for (const clientId of ended) amend(database, { clientId, time: 0 }, { type: OpCode.closeSession, paths: null });
 }
 

@@ -62,12 +62,14 @@ interface Instance {
   shop?: Shop;
 }
 
+type Work = (instance: Instance) => Promise<void>;
+
 class Life {
   readonly #world: World;
   readonly #book: Book;
-  readonly #sizes: Readonly<Record<Role, number>>;
   /** The instances that run, and are not closing. */
   readonly #instances = new Set<Instance>();
+  #sizes: Readonly<Record<Role, number>>;
   #release: Release;
   #newestRelease = 0;
   #started = 0;
@@ -176,27 +178,37 @@ class Life {
     const [world, book] = [this.#world, this.#book];
     book.isEnding = true;
     world.cutsOneIn = 2 ** 31;
-    for (let isDrained = false; !isDrained;) {
-      const { host, shop, ended } = await this.#some('worker');
-      const drained = drain(book, host, shop as Shop).then(
-        () => (isDrained = true),
-        (error) => shop?.coordinator.closing.aborted || Promise.reject(error),
-      );
-      await world.settle(Promise.race([drained, ended]));
-      if (this.#started > 100) world.fail('Progress', 'a task goes on killing instances');
-    }
-    for (const caller of this.#all('caller')) await this.#drainCaller(caller);
+    const drainIn = ({ host, shop }: Instance): Promise<void> => drain(book, host, shop as Shop);
+    await this.#finishInWorker(drainIn);
+    for (const caller of this.#all('caller')) await this.#finishIn(caller, drainIn);
     for (const instance of [...this.#instances]) await this.#close(instance);
     this.#release = { ...this.#release, number: this.#newestRelease };
-    const { host, process, shop } = await this.#start('worker');
-    await world.settle(this.#connect(process).then((client) => conclude(book, host, shop as Shop, client)));
+    this.#sizes = { worker: 1, caller: 0 };
+    await this.#finishInWorker(async ({ host, process, shop }) => conclude(book, host, shop as Shop, await this.#connect(process)));
   }
 
-  /** Replaces dead workers meanwhile: a caller that was blocked may add a poison task only now. */
-  async #drainCaller({ host, shop }: Instance): Promise<void> {
-    await this.#fill();
-    const drained = drain(this.#book, host, shop as Shop).then(() => true);
-    while (!(await this.#world.settle(Promise.race([drained, ...this.#all('worker').map(({ ended }) => ended)])))) await this.#fill();
+  /** Begins the work anew in another worker whenever its own dies. */
+  async #finishInWorker(work: Work): Promise<void> {
+    for (let isDone = false; !isDone;) isDone = await this.#finishIn(await this.#some('worker'), work);
+  }
+
+  /**
+   * Replaces dead workers while an instance works. A poison task can run this late if its caller was
+   * blocked, or if it waited for a later release. Returns false if the instance itself has died.
+   */
+  async #finishIn(instance: Instance, work: Work): Promise<boolean> {
+    const lives = (): boolean => this.#instances.has(instance);
+    let isDone = false;
+    const done = work(instance).then(
+      () => (isDone = true),
+      (error) => lives() && Promise.reject(error),
+    );
+    while (!isDone && lives()) {
+      await this.#world.settle(Promise.race([done, ...this.#all('worker').map(({ ended }) => ended)]));
+      if (this.#started > 100) this.#world.fail('Progress', 'a task goes on killing instances');
+      await this.#fill();
+    }
+    return isDone;
   }
 
   async #serve(acts: number): Promise<void> {

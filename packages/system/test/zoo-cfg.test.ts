@@ -83,7 +83,9 @@ describe('a system property that restricts access', () => {
   );
 
   test('is harmless if it is off, or if zoo.cfg overrides it', () => {
-    expect(configWith('ssl.ocsp=false', 'ssl.crl=false', 'ssl.ocsp=true', 'electionAlg=0')).toEqual(configWith(''));
+    expect(configWith('ssl.ocsp=false', 'ssl.crl=false', 'ssl.ocsp=true', 'electionAlg=0', 'emulate353TTLNodes=true')).toEqual(
+      configWith(''),
+    );
   });
 
   test('is applied to the port with TLS, unlike one that would admit more', () => {
@@ -222,6 +224,7 @@ describe('a standalone server', () => {
         'DigestAuthenticationProvider.superDigest=super:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ=',
         'globalOutstandingLimit=1000',
         'electionAlg=3',
+        'emulate353TTLNodes=false',
         'forceSync=yes',
       ].join('\n'),
       '/k.pem': PEM,
@@ -437,6 +440,7 @@ describe('errors name the line and what to do', () => {
     ['dataDir=/d\nclientPort=1\n\ntickTime=2s', 'zoo.cfg:4: tickTime must be a whole number from 1 to 60000, not "2s"'],
     ['dataDir=/d\nclientPort=1\nreadonlymode.enabled=yes', 'zoo.cfg:3: readonlymode.enabled must be true or false, not "yes"'],
     ['dataDir=/d\nclientPort=1\nclientport=2', 'zoo.cfg:3: clientport is not a ZooKeeper key: it is called clientPort'],
+    ['dataDir=/d\nclientPort=1\nemulate353TTLNodes=true', 'zoo.cfg:3: TTL znodes of 3.5.3 would never expire'],
     ['dataDir=/d\nserver.1=a:1', 'zoo.cfg:2: must be host:quorumPort:electionPort'],
     ['dataDir=/d\nserver.1=a:1:2\nserver.1=b:1:2', 'zoo.cfg:3: server.1 is already defined in line 2'],
     ['dataDir=/d\nserver.1=a:1:2:witness', 'zoo.cfg:2: the role of a server is participant or observer, not witness'],

@@ -48,7 +48,8 @@ const RESTRICTIONS: readonly Rule[] = [
   { keys: 'security.auth_to_local', same: ['default'] },
 ];
 
-const UNSUPPORTED = KEY_TABLE.refused.filter(({ keys }) => keys !== 'electionAlg');
+/** The refused keys that concern access. */
+const UNSUPPORTED = KEY_TABLE.refused.filter(({ keys }) => keys !== 'electionAlg' && keys !== 'emulate353TTLNodes');
 
 /** Returns true if a setting can admit somebody who is refused without it. */
 export function grants(name: string, value: string): boolean {

@@ -163,7 +163,7 @@ const ignored: readonly KeyGroup[] = [
   { keys: 'forceSync', why: 'writes are always flushed before they are acknowledged', same: ['yes'] },
   { keys: 'skipACL', why: 'ACLs are always checked; a client that must see everything can use superDigest', same: ['no'] },
   { keys: 'leaderServes', why: 'a leader serves clients, too', same: ['yes'] },
-  { keys: 'extendedTypesEnabled emulate353TTLNodes', why: 'TTL znodes are always enabled', same: ['true'] },
+  { keys: 'extendedTypesEnabled', why: 'TTL znodes are always enabled', same: ['true'] },
   { keys: 'syncEnabled observer.syncEnabled', why: 'an observer always writes what it applies', same: ['true'] },
   {
     keys: 'jute.maxbuffer jute.maxbuffer.extrasize',
@@ -266,6 +266,11 @@ const refused: readonly KeyGroup[] = [
     keys: 'DigestAuthenticationProvider.digestAlg',
     why: 'digests are SHA-1: leave this out, and write ACLs with digests anew',
     same: ['sha1', 'sha-1'],
+  },
+  {
+    keys: 'emulate353TTLNodes',
+    why: 'TTL znodes of 3.5.3 would never expire: create them anew, and leave this out',
+    same: ['false'],
   },
   { keys: 'ensembleAuthName', why: 'the scheme ensemble is not known: leave this out, here and in clients' },
 ];

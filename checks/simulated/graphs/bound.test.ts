@@ -32,23 +32,41 @@ test('a run with extra ticks still fails if it never elects a leader', () => {
   expect(trial.verdict.violation).toMatchObject({ property: 'Availability', message: expect.stringContaining('the bound is 615.3') });
 });
 
-// A known issue. Server 4 has the newest history, but cannot pass it on. Server 3 wins next, and
-// steps down when it meets that history. Meanwhile servers 1 and 2 dial those two in vain.
-test('two half connected voters win in turn beyond the bound, unless one is stopped', () => {
-  /** Runs the trial, and does something after 20 ticks. */
-  const run = (act: (ensemble: Trial['ensemble']) => void): Trial => {
-    const trial = new Trial(graphOf(5, '1-3 1-4 2-3 2-4 3-4 4-5'), 'mixed', 545_932_692_598, 1);
-    trial.clock.setTimer(20 * trial.knobs.tickTimeMs, () => act(trial.ensemble));
-    trial.run();
-    return trial;
-  };
-  let winners: readonly number[] | undefined;
-  const { verdict } = run((ensemble) => (winners = ensemble.server(5)?.replica.noLeaderReasons?.failedElections?.elected));
-  expect(winners).toEqual([3, 4]);
-  expect(verdict.violation).toMatchObject({ property: 'Availability', message: expect.stringContaining('the bound is 31.3') });
-  for (const sid of [3, 4]) {
-    const stopped = run((ensemble) => ensemble.crash(sid));
-    expect(stopped.verdict.violation).toBeUndefined();
-    expect(stopped.outageTicks).toBeLessThan(boundOf(5));
-  }
-});
+/** Runs a trial, and does something after 20 ticks. */
+function runWith(trial: Trial, act: (ensemble: Trial['ensemble']) => void): Trial {
+  trial.clock.setTimer(20 * trial.knobs.tickTimeMs, () => act(trial.ensemble));
+  trial.run();
+  return trial;
+}
+
+// A known issue. Of five voters, server 4 has the newest history, but cannot pass it on. Server 3
+// wins next, and steps down when it meets that history. Meanwhile servers 1 and 2 dial those two in
+// vain. Of three voters, servers 1 and 2 dial server 3 in turn, and so miss each other's
+// elections.
+test.for([
+  {
+    graph: graphOf(5, '1-3 1-4 2-3 2-4 3-4 4-5'),
+    kind: 'mixed',
+    seed: 545_932_692_598,
+    framed: false,
+    faulty: [3, 4],
+    witness: 5,
+    winners: [3, 4],
+  },
+  { graph: graphOf(3, '1-3 2-3'), kind: 'drops-dials', seed: 18_604, framed: true, faulty: [3], witness: 2, winners: [2, 3] },
+] as const)(
+  'half connected voters repeat elections beyond the bound, unless one is stopped: $graph.voters voters',
+  ({ graph, kind, seed, framed, faulty, witness, winners }) => {
+    const run = (act: (ensemble: Trial['ensemble']) => void): Trial => runWith(new Trial(graph, kind, seed, 1, { framed }), act);
+    const bound = boundOf(graph.voters);
+    let elected: readonly number[] | undefined;
+    const { verdict } = run((ensemble) => (elected = ensemble.server(witness)?.replica.noLeaderReasons?.failedElections?.elected));
+    expect(elected).toEqual(winners);
+    expect(verdict.violation).toMatchObject({ property: 'Availability', message: expect.stringContaining(`bound is ${bound.toFixed(1)}`) });
+    for (const sid of faulty) {
+      const stopped = run((ensemble) => ensemble.crash(sid));
+      expect(stopped.verdict.violation).toBeUndefined();
+      expect(stopped.outageTicks).toBeLessThan(bound);
+    }
+  },
+);

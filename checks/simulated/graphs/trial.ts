@@ -47,9 +47,9 @@ export class Trial extends SimWorld {
   /** The ticks by which this run may exceed the usual bound. */
   extraTicks = 0;
 
-  constructor(graph: Graph, kind: Kind, seed: number, eventsKept: number) {
+  constructor(graph: Graph, kind: Kind, seed: number, eventsKept: number, knobs: Partial<Knobs> = {}) {
     const tickTimeMs = pick(new RandomStreams(seed).stream('tick'), TICKS_MS);
-    super(seed, { ...drawKnobs(seed, { servers: graph.voters }), ...LIMITS, ...SOUND, tickTimeMs }, eventsKept);
+    super(seed, { ...drawKnobs(seed, { servers: graph.voters }), ...LIMITS, ...SOUND, tickTimeMs, ...knobs }, eventsKept);
     this.#graph = graph;
     this.#kind = kind;
     const checker = new ZabChecker({

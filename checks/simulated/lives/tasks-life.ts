@@ -193,10 +193,12 @@ class Life {
   }
 
   /**
-   * Replaces dead workers while an instance works. A poison task can run this late if its caller was
-   * blocked, or if it waited for a later release. Returns false if the instance itself has died.
+   * Returns false if the instance dies before its work is done. A poison task can run this late if
+   * its caller was blocked, or if it waited for a later release. Dead workers are replaced only for
+   * a caller: a worker must take over their tasks unaided.
    */
   async #finishIn(instance: Instance, work: Work): Promise<boolean> {
+    await this.#fill();
     const lives = (): boolean => this.#instances.has(instance);
     let isDone = false;
     const done = work(instance).then(
@@ -206,7 +208,7 @@ class Life {
     while (!isDone && lives()) {
       await this.#world.settle(Promise.race([done, ...this.#all('worker').map(({ ended }) => ended)]));
       if (this.#started > 100) this.#world.fail('Progress', 'a task goes on killing instances');
-      await this.#fill();
+      if (instance.role === 'caller') await this.#fill();
     }
     return isDone;
   }

@@ -82,7 +82,7 @@ describe('a system property that restricts access', () => {
     (flag) => expect(() => configWith('', flag)).toThrow(`JVMFLAGS: -Dzookeeper.${flag.split('=')[0]}: `),
   );
 
-  test('is harmless if it is off, or if zoo.cfg overrides it', () => {
+  test('is harmless if it is off, if zoo.cfg overrides it, or if it does not concern access', () => {
     expect(configWith('ssl.ocsp=false', 'ssl.crl=false', 'ssl.ocsp=true', 'electionAlg=0', 'emulate353TTLNodes=true')).toEqual(
       configWith(''),
     );

@@ -194,8 +194,8 @@ class Life {
 
   /**
    * Returns false if the instance dies before its work is done. A poison task can run this late if
-   * its caller was blocked, or if it waited for a later release. Dead workers are replaced only for
-   * a caller: a worker must take over their tasks unaided.
+   * its caller was blocked, or if it waited for a later release. While a caller waits, dead
+   * workers are replaced. While a worker waits, it must take over their tasks unaided.
    */
   async #finishIn(instance: Instance, work: Work): Promise<boolean> {
     await this.#fill();

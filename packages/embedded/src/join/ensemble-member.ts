@@ -117,7 +117,8 @@ export class EnsembleMember {
 
   /**
    * The answer for a readiness probe. It is false from the loss of the leader until `ready` would
-   * resolve again, while the disk is sick, and once the member has retired or failed.
+   * resolve again, while the disk is sick, and once the member has retired or failed. It can stay
+   * true when other voters die, so await `ready` before you stop another instance.
    */
   get isReady(): boolean {
     return this.#instance.isReady;

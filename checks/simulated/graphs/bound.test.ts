@@ -32,13 +32,6 @@ test('a run with extra ticks still fails if it never elects a leader', () => {
   expect(trial.verdict.violation).toMatchObject({ property: 'Availability', message: expect.stringContaining('the bound is 615.3') });
 });
 
-/** Runs a trial, and does something after 20 ticks. */
-function runWith(trial: Trial, act: (ensemble: Trial['ensemble']) => void): Trial {
-  trial.clock.setTimer(20 * trial.knobs.tickTimeMs, () => act(trial.ensemble));
-  trial.run();
-  return trial;
-}
-
 // A known issue. Of five voters, server 4 has the newest history, but cannot pass it on. Server 3
 // wins next, and steps down when it meets that history. Meanwhile servers 1 and 2 dial those two in
 // vain. Of three voters, servers 1 and 2 dial server 3 in turn, and so miss each other's
@@ -52,17 +45,23 @@ test.for([
     faulty: [3, 4],
     witness: 5,
     winners: [3, 4],
+    bound: 31.3,
   },
-  { graph: graphOf(3, '1-3 2-3'), kind: 'drops-dials', seed: 18_604, framed: true, faulty: [3], witness: 2, winners: [2, 3] },
+  { graph: graphOf(3, '1-3 2-3'), kind: 'drops-dials', seed: 18_604, framed: true, faulty: [3], witness: 2, winners: [2, 3], bound: 23.7 },
 ] as const)(
   'half connected voters repeat elections beyond the bound, unless one is stopped: $graph.voters voters',
-  ({ graph, kind, seed, framed, faulty, witness, winners }) => {
-    const run = (act: (ensemble: Trial['ensemble']) => void): Trial => runWith(new Trial(graph, kind, seed, 1, { framed }), act);
-    const bound = boundOf(graph.voters);
+  ({ graph, kind, seed, framed, faulty, witness, winners, bound }) => {
+    /** Runs the trial, and does something after 20 ticks. */
+    const run = (act: (ensemble: Trial['ensemble']) => void): Trial => {
+      const trial = new Trial(graph, kind, seed, 1, { framed });
+      trial.clock.setTimer(20 * trial.knobs.tickTimeMs, () => act(trial.ensemble));
+      trial.run();
+      return trial;
+    };
     let elected: readonly number[] | undefined;
     const { verdict } = run((ensemble) => (elected = ensemble.server(witness)?.replica.noLeaderReasons?.failedElections?.elected));
     expect(elected).toEqual(winners);
-    expect(verdict.violation).toMatchObject({ property: 'Availability', message: expect.stringContaining(`bound is ${bound.toFixed(1)}`) });
+    expect(verdict.violation).toMatchObject({ property: 'Availability', message: expect.stringContaining(`bound is ${bound}`) });
     for (const sid of faulty) {
       const stopped = run((ensemble) => ensemble.crash(sid));
       expect(stopped.verdict.violation).toBeUndefined();

@@ -14,6 +14,12 @@ import type { Status } from './in-your-service/instance.ts';
 import { Child } from './processes/child.ts';
 import { freePorts } from './processes/free-ports.ts';
 
+interface Goal {
+  /** The numbers of voters that are right. */
+  readonly voters: readonly number[];
+  readonly price: number;
+}
+
 const NAMES = ['ada', 'ben', 'cleo', 'dan', 'eve', 'finn', 'gus', 'hana'];
 const PAUSE_MS = 250;
 const GIVE_UP_MS = 60_000;
@@ -33,16 +39,17 @@ const urls = new Map<string, string>();
 const tickets: { readonly seller: string; readonly number: number }[] = [];
 
 await Promise.all(NAMES.slice(0, 3).map(start));
-await check('three instances have started', { voters: 3, price: 10 });
+await check('three instances have started', { voters: [3], price: 10 });
 
 await Promise.all(NAMES.slice(3, 5).map(start));
-const { leader } = await check('two more have joined', { voters: 5, price: 11 });
+const { leader } = await check('two more have joined', { voters: [5], price: 11 });
 
+// The dead instance keeps its vote for a minute. If a second one stalls, five voters become three.
 await stop(leader, 'SIGKILL');
-const { manager } = await check(`${leader}, which led the ensemble, was killed`, { voters: 5, price: 12 });
+const { manager } = await check(`${leader}, which led the ensemble, was killed`, { voters: [5, 3], price: 12 });
 
 await stop(manager, 'SIGTERM');
-await check(`${manager}, the manager, has stopped`, { voters: 3, price: 13 });
+await check(`${manager}, the manager, has stopped`, { voters: [3], price: 13 });
 
 // As in a Kubernetes Deployment, an old instance goes as soon as a new one is ready.
 const old = [...urls.keys()];
@@ -50,7 +57,7 @@ for (const [index, name] of old.entries()) {
   await start(NAMES[5 + index] as string);
   await stop(name, 'SIGKILL');
 }
-await check(`a rolling update has killed ${old.join(', ')}`, { voters: 3, price: 14 });
+await check(`a rolling update has killed ${old.join(', ')}`, { voters: [3], price: 14 });
 
 await Promise.all([...urls.keys()].map((name) => stop(name, 'SIGTERM')));
 assert.equal(new Set(tickets.map(({ number }) => number)).size, tickets.length, 'a number was issued twice');
@@ -84,7 +91,7 @@ async function buyTickets(seller: string): Promise<void> {
 }
 
 /** Sets a price. Waits until all instances have it, agree on a manager, and issue a ticket. */
-async function check(event: string, { voters, price }: Pick<Status, 'voters' | 'price'>): Promise<{ leader: string; manager: string }> {
+async function check(event: string, { voters, price }: Goal): Promise<{ leader: string; manager: string }> {
   const names = [...urls.keys()];
   const issued = tickets.length;
   for (const giveUpAt = performance.now() + GIVE_UP_MS; ; await sleep(PAUSE_MS)) {
@@ -93,11 +100,11 @@ async function check(event: string, { voters, price }: Pick<Status, 'voters' | '
     if (statuses[0]?.price !== price) await call(names[0] as string, '/price', price);
     const leader = names.find((_, index) => statuses[index]?.leadsEnsemble);
     const manager = names.find((name) => statuses.every((status) => status?.manager === name));
-    const agree = statuses.every((status) => status?.voters === voters && status.price === price);
+    const votes = voters.find((count) => statuses.every((status) => status?.voters === count && status.price === price));
     const sell = names.every((name) => tickets.slice(issued).some(({ seller }) => seller === name));
-    if (leader === undefined || manager === undefined || !agree || !sell) continue;
+    if (leader === undefined || manager === undefined || votes === undefined || !sell) continue;
     console.log(
-      `${event}: ${names.length} instances run, ${voters} have a vote, ${manager} is the manager, and all sell tickets at ${price}`,
+      `${event}: ${names.length} instances run, ${votes} have a vote, ${manager} is the manager, and all sell tickets at ${price}`,
     );
     return { leader, manager };
   }

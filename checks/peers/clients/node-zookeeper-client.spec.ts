@@ -1,4 +1,4 @@
-/** Tests the unmodified `node-zookeeper-client`, the most used Node client (now unmaintained). */
+/** Tests the unmodified `node-zookeeper-client`, the most used Node client. */
 import { promisify } from 'node:util';
 import zookeeper, { type ACL, type Client, type Event, type Stat } from 'node-zookeeper-client';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../harness/cron-oracle.ts';
 import { Chronicle, iso, type JobKind, type Run, type Trouble, type WrongClock } from './chronicle.ts';
+import { JobLife } from './job-life.ts';
 import { judge } from './judge.ts';
+import { judgeOptions } from './options-judge.ts';
 import { once } from './timetables.ts';
 
 const job: JobKind = { name: 'report', catchUp: true, rerun: true, oddOneIn: 1 };
@@ -65,4 +67,23 @@ test('a time that clocks far behind have repeated is punctual if its first run w
   expect(() => judgeRepetition(HOUR_MS, -DAY_MS)).not.toThrow();
   expect(() => judgeRepetition(HOUR_MS + MINUTE_MS, -DAY_MS)).toThrow(/has not run at/);
   expect(() => judgeRepetition(HOUR_MS, -HOUR_MS)).toThrow(/runs twice/);
+});
+
+/** Judges a life whose only time falls into a pause, and runs late, at the end of that pause. */
+function judgeResumed(upFromMs: number, lateMs: number): void {
+  const chronicle = new Chronicle(() => 0);
+  const punctual = { ...job, catchUp: false };
+  const fromMs = HOUR_MS + lateMs;
+  chronicle.schedulings.push({ job: punctual, timetable: once(HOUR_MS), fromMs: upFromMs, toMs: Infinity });
+  chronicle.orders.push({ job: punctual, kind: 'pause', fromMs: 0, toMs: 0, isDone: true });
+  chronicle.orders.push({ job: punctual, kind: 'resume', fromMs, toMs: fromMs, isDone: true });
+  const times = { scheduledAtMs: HOUR_MS, claimedMs: fromMs, fromMs, toMs: fromMs, skewMs: 0 };
+  chronicle.runs.push({ job: punctual, attempt: 1, isRequested: false, end: 'returned', ...times });
+  judgeOptions(new JobLife(chronicle, punctual, { endMs: 5 * HOUR_MS, records: new Map(), histories: new Map(), counters: {} }));
+}
+
+test('a time of a pause may run only within a minute, and only if nobody was up to skip it', () => {
+  expect(() => judgeResumed(HOUR_MS + 40_000, 40_000)).not.toThrow();
+  expect(() => judgeResumed(HOUR_MS + 70_000, 70_000)).toThrow(/fell into a pause/);
+  expect(() => judgeResumed(0, 40_000)).toThrow(/fell into a pause/);
 });

@@ -1,4 +1,5 @@
 /** Judges the retries, time limits and orders of one job by docs/service/jobs.md. */
+import { MINUTE_MS } from '../../harness/cron-oracle.ts';
 import { SAFE_BLOCK_MS } from '../../harness/leaping-world.ts';
 import { hasFailed, iso, type Order, overlaps, type Run } from './chronicle.ts';
 import { type JobLife, PROMPT_MS } from './job-life.ts';
@@ -21,12 +22,17 @@ export function judgeOptions(life: JobLife): void {
   judgeHistory(life);
 }
 
-/** Only a request begins a run during a pause. Its times run afterwards only with `catchUp`. */
+/**
+ * Only a request begins a run during a pause. Its times run afterwards only with `catchUp`, or
+ * within a minute if no instance may have been free to skip them (`JobHandle.resume`).
+ */
 function judgePause(life: JobLife, { isRequested, claimedMs, fromMs, scheduledAtMs, attempt }: Run): void {
   if (isRequested) return;
   life.check(!life.isPaused(claimedMs, fromMs), 'Paused', `has begun a run at ${iso(fromMs)}, during a pause`);
   if (life.job.catchUp !== false || attempt > 1 || life.isTroubled(fromMs - PROMPT_MS, fromMs)) return;
-  const isHeld = life.isPaused(scheduledAtMs, scheduledAtMs + PROMPT_MS);
+  const skippedByMs = scheduledAtMs + PROMPT_MS;
+  if (claimedMs - scheduledAtMs <= MINUTE_MS && !life.isCalm(scheduledAtMs, skippedByMs)) return;
+  const isHeld = life.isPaused(scheduledAtMs, skippedByMs);
   life.check(!isHeld, 'Paused', `has run for ${iso(scheduledAtMs)}, which fell into a pause`);
 }
 

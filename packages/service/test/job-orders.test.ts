@@ -130,6 +130,23 @@ test.each<[JobOptions['catchUp'], string[], string[]]>([
   expect(world.linesWith(/^warn/)).toEqual(Array(2).fill('warn: the job "poll" is paused: call its resume() to go on'));
 });
 
+test.each([
+  [40_000, 'goes on', '01:00:00 paused x1'],
+  [40_000, 'closes', '01:00:00 succeeded'],
+  [70_000, 'closes', '01:00:00 down x1'],
+])('if a pause ends %i ms after a time, and its only instance %s, the history has %j', async (lateMs, instance, line) => {
+  const world = await SlowWorld.open();
+  const { coordinator } = await world.join();
+  await world.settle(coordinator.job('poll', '@hourly', () => {}).pause());
+  if (instance === 'closes') await world.settle(coordinator.close());
+  await world.pass(HOUR_MS + lateMs);
+  const next = (await world.join()).coordinator;
+  await world.settle(next.job('poll').resume());
+  const job = next.job('poll', '@hourly', () => {});
+  await world.pass(MINUTE_MS);
+  expect(await linesOf(world, job)).toEqual([line]);
+});
+
 test('a request runs during a pause, which goes on', async () => {
   const world = await SlowWorld.open();
   const job = (await world.join()).coordinator.job('poll', EVERY_MINUTE, () => {});

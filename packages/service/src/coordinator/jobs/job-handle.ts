@@ -48,6 +48,11 @@ export interface JobHandle {
    * Like `resume`, it resolves when it is stored.
    */
   pause(options?: AbortOptions): Promise<void>;
+  /**
+   * Ends a pause. `catchUp` decides which of its times still run. Even with `false`, one that is at
+   * most a minute old can run if no instance was able to skip it: for example, if none was up and
+   * connected, or a dead one's run held the job.
+   */
   resume(options?: AbortOptions): Promise<void>;
   isPaused(options?: AbortOptions): Promise<boolean>;
   /**

@@ -68,18 +68,19 @@ test.concurrent('a found task is followed to its end, at a slow pace', ({ browse
   atQueue(browser, 'queue-follow', async ({ visit, works, fail, open, press, shoot }) => {
     const { page, dialog } = visit;
     const search = visit.region('Search');
-    const questions: Request[] = [];
-    page.on('request', (request) => request.url().includes('follow-task') && questions.push(request));
     const [id = ''] = await fail(undefined);
     await open();
     await search.getByRole('textbox').fill(id);
     await press('Find');
     await visit.sees(search, 'a failed task', 'no paper');
     await page.reload();
+    const questions: Request[] = [];
+    page.on('request', (request) => request.url().includes('follow-task') && questions.push(request));
 
     works(() => Promise.reject(new Error('no ink')));
     await press('Retry…', search);
     await press('Retry', dialog);
+    await dialog.waitFor({ state: 'detached' });
     await visit.sees(search, 'It has failed again.', 'no ink');
     await shoot('again');
 
@@ -91,8 +92,10 @@ test.concurrent('a found task is followed to its end, at a slow pace', ({ browse
     run.resolve();
     await visit.sees(search, 'the last one with this id has succeeded.');
     await visit.sees(page.locator('p:focus'), 'Retried 1 task.');
-    const [before = 0, last = 0] = questions.slice(-2).map((request) => request.timing().startTime);
-    expect(last - before).toBeGreaterThan(1_900);
+    const starts = questions.map((request) => request.timing().startTime);
+    expect(starts.length).toBeGreaterThan(2);
+    const early = starts.filter((start, at) => start - (starts[at - 1] ?? 0) < 1_900);
+    expect(early.length, 'the page asks early only after its own two changes').toBeLessThanOrEqual(2);
     await shoot('succeeded');
   }));
 
@@ -120,6 +123,9 @@ test.concurrent('no success is claimed for a cancelled task, and the questions s
     const search = visit.region('Search');
     await queue.pause();
     for (const id of ['ours', 'theirs', 'other']) await queue.add(1, { id });
+    // A later summary would cause a question, which could find the task gone before the change is answered.
+    await open();
+    await visit.sees(page.getByRole('heading'), 'Waiting 3 tasks');
     await open('&task=ours');
     await press('Cancel task…', search);
     await press('Cancel task', visit.dialog);

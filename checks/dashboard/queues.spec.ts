@@ -123,13 +123,16 @@ test.concurrent('no success is claimed for a cancelled task, and the questions s
     const search = visit.region('Search');
     await queue.pause();
     for (const id of ['ours', 'theirs', 'other']) await queue.add(1, { id });
-    // A later summary would cause a question, which could find the task gone before the change is answered.
     await open();
     await visit.sees(page.getByRole('heading'), 'Waiting 3 tasks');
+    // A later summary would cause a question, which could find the task gone before the change is answered.
+    const answered = Promise.withResolvers<void>();
+    await page.route('**/api/queue?*', (route) => answered.promise.then(() => route.continue()));
     await open('&task=ours');
     await press('Cancel task…', search);
     await press('Cancel task', visit.dialog);
     await visit.sees(search, 'you have cancelled it.');
+    answered.resolve();
     await open('&task=theirs');
     await visit.sees(search, 'a waiting task');
     await queue.cancel('theirs');
@@ -138,6 +141,7 @@ test.concurrent('no success is claimed for a cancelled task, and the questions s
     page.on('request', (request) => request.url().includes('follow-task') && questions++);
     await press('Cancel task…', await visit.row('other'));
     await press('Cancel task', visit.dialog);
+    await visit.dialog.waitFor({ state: 'detached' });
     await visit.sees(page.getByRole('main'), 'It has no task.');
     await press('Resume…');
     await press('Resume', visit.dialog);

@@ -183,9 +183,10 @@ export class LogDisk extends ServerDisk {
     // cannot notice the loss (docs/decisions/storage.md#torn-writes). If the store has other
     // damage too, the other servers repair the loss, unless all of them have lost the batch
     // (docs/decisions/histories.md#mending). So only server 1's disk gets this fault.
-    const isNoticed = after.damage !== undefined && after.salvage?.endIsKnown !== true && this.options.sid === 1;
-    const isUnnoticed = endOf(after) < endOf(before) && !isNoticed;
-    if (!isUnnoticed) this.#replace(disk);
+    if (endOf(after) < endOf(before) && !(doubtsEnd(after) && this.options.sid === 1)) return;
+    // The doubt may be the only sign of such a loss, so later rot must not remove it.
+    if (doubtsEnd(before) && !doubtsEnd(after)) return;
+    this.#replace(disk);
   }
 
   #filesOf(part: Part): string[] {
@@ -323,6 +324,11 @@ function imageOf(disk: MemoryDisk): StoredImage {
 
 function isSame(a: StoredImage, b: StoredImage): boolean {
   return a.acceptedEpoch === b.acceptedEpoch && a.currentEpoch === b.currentEpoch && a.mark?.ensembleId === b.mark?.ensembleId;
+}
+
+/** Returns true if the store knows that it may have lost entries at the end of its log. */
+function doubtsEnd({ damage, salvage }: StoredImage): boolean {
+  return damage !== undefined && salvage?.endIsKnown !== true;
 }
 
 /** Returns the zxid of the last entry, even if that entry is unreadable. */

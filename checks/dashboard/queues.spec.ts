@@ -125,7 +125,7 @@ test.concurrent('no success is claimed for a cancelled task, and the questions s
     for (const id of ['ours', 'theirs', 'other']) await queue.add(1, { id });
     await open();
     await visit.sees(page.getByRole('heading'), 'Waiting 3 tasks');
-    // A later summary would cause a question, which could find the task gone before the change is answered.
+    // A later summary would cause a question, which could overtake the answer to the cancel.
     const answered = Promise.withResolvers<void>();
     await page.route('**/api/queue?*', (route) => answered.promise.then(() => route.continue()));
     await open('&task=ours');

@@ -14,3 +14,10 @@ test('the last worker is replaced if a poison task has waited for its release', 
   expect(events.slice(lastClose).filter((event) => event.endsWith('is killed')).length).toBeGreaterThanOrEqual(2);
   expect(violation).toBeUndefined();
 });
+
+test('the end is judged although a poison task has blocked the last worker beyond its session', async () => {
+  const { violation, events } = await liveWithTasks(1_513_233_967);
+  const lastStart = events.findLastIndex((event) => event.includes('starts as a worker'));
+  expect(events.slice(lastStart).filter((event) => event.endsWith('blocks for 130000 ms'))).not.toEqual([]);
+  expect(violation).toBeUndefined();
+});

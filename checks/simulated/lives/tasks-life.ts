@@ -184,7 +184,7 @@ class Life {
     for (const instance of [...this.#instances]) await this.#close(instance);
     this.#release = { ...this.#release, number: this.#newestRelease };
     this.#sizes = { worker: 1, caller: 0 };
-    await this.#finishInWorker(async ({ host, process, shop }) => conclude(book, host, shop as Shop, await this.#connect(process)));
+    await this.#finishInWorker(({ host, process, shop }) => conclude(book, host, shop as Shop, () => this.#connect(process)));
   }
 
   /** Begins the work anew in another worker whenever its own dies. */

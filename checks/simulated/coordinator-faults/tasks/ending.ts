@@ -53,7 +53,7 @@ async function tasksLeft(shop: Shop, { waiting, deferred, running }: TaskCounts)
 }
 
 /** Lets the only instance, whose schema accepts every task, run the rest. Then judges the book. */
-export async function conclude(book: Book, host: Host, shop: Shop, client: Client): Promise<void> {
+export async function conclude(book: Book, host: Host, shop: Shop, connect: () => Promise<Client>): Promise<void> {
   const { queue, limiter, coordinator } = shop;
   await shop.resume();
   await limiter.run(() => {}, { key: 'last' });
@@ -67,6 +67,8 @@ export async function conclude(book: Book, host: Host, shop: Shop, client: Clien
   await coordinator.close();
   judge(book, new Map(failed.map(({ data, at }) => [shop.taskOf(data).serial, at.getTime()])));
   host.leap?.(2 * DAY_MS);
+  // A task that blocks this process would have ended an earlier session.
+  const client = await connect();
   await expectEmpty(book, host, client, `/quorate/queues/${QUEUE}`, queueMachine);
   await expectEmpty(book, host, client, `/quorate/limiters/${LIMITER}`, limiterMachine);
 }
